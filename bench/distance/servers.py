@@ -37,6 +37,10 @@ class SiteCluster(Cluster):  # type: ignore[misc]
         super().__init__(provider, len(line.member_sites) - line.has_arbitrator, config=config,
                          options=options)
 
+    def addresses(self) -> list[str]:
+        arbitrator = [f"{self.line.hosts[self.line.member_sites[-1]]}:4567"] * self.line.has_arbitrator
+        return [*super().addresses(), *arbitrator]
+
     def spread(self) -> None:
         """After `start(1)`: all servers start with a cold backup of the first, which saves the SSTs."""
         first, *others = self.servers

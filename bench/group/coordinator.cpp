@@ -85,6 +85,7 @@ std::string coordinator::options_of(const std::string& name, const std::string& 
     text += "0";
   }
   if (network_) {
+    text += "; gmcast.open=yes";  // a member lists only those that were started before it
     text += "; gmcast.segment=" + std::to_string(newest_site());
     if (members_.back().result.is_arbitrator) text += "; pc.arbitrator=yes";
   }

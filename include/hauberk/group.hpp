@@ -186,7 +186,8 @@ class HAUBERK_API group {
   /// data would be left, or too many names are banned), not_primary, timed_out (it may still happen), closed.
   result<void> evict(std::string_view name, std::string_view why,
                      std::chrono::milliseconds timeout = std::chrono::seconds(10));
-  /// Lifts the ban on `name`. Errors: not_primary, timed_out, closed.
+  /// Lifts the ban on `name`, and admits the next node that connects with that name within an hour. Errors:
+  /// not_primary, timed_out (both concern only the ban), closed.
   result<void> allow(std::string_view name, std::chrono::milliseconds timeout = std::chrono::seconds(10));
 
   /// Changes an option while the node runs. `hauberk options` and docs/reference/options.md say what each

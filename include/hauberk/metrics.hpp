@@ -52,7 +52,7 @@ struct refusals {
   std::uint64_t version = 0;         ///< no protocol version in common
   std::uint64_t group = 0;           ///< another group.name
   std::uint64_t policy = 0;          ///< other shared settings than the group's
-  std::uint64_t not_allowed = 0;     ///< gmcast.allowed does not have the address
+  std::uint64_t not_allowed = 0;     ///< not admitted, or not in gmcast.allowed
   std::uint64_t host = 0;            ///< `host::admit` refused the peer
   std::uint64_t frames = 0;          ///< the peer sent invalid or unexpected data
   std::uint64_t crowded = 0;         ///< refused at once: too many new connections

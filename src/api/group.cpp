@@ -316,6 +316,7 @@ result<void> group::allow(std::string_view name, std::chrono::milliseconds timeo
   if (name.size() > base::limits::name_bytes_max)
     return error(errc::bad_option, "a name has at most 255 bytes, got " + std::to_string(name.size()));
   return blocking(impl_, "allow", [&] {
+    impl_->inside().invite(std::string(name));
     const auto make = [name = std::string(name)](const replica::view&) -> result<replica::change> {
       return replica::change(replica::permission{name});
     };

@@ -118,7 +118,7 @@ std::int64_t end_of(const signer& by, std::int64_t now, int days) {
 
 /// Signs a node's certificate; `names` are its subject alternative names.
 result<x509_ptr> sign_node(const signer& by, EVP_PKEY* key, const X509_NAME* subject, GENERAL_NAMES* names,
-                           std::int64_t now, std::int64_t end) {
+                           bool has_member_mark, std::int64_t now, std::int64_t end) {
   x509_ptr made(X509_new());
   X509* node = made.get();
   X509* from = by.certificate.get();
@@ -131,6 +131,7 @@ result<x509_ptr> sign_node(const signer& by, EVP_PKEY* key, const X509_NAME* sub
       extend(node, from, NID_ext_key_usage, "serverAuth,clientAuth") &&
       extend(node, from, NID_subject_key_identifier, "hash") &&
       extend(node, from, NID_authority_key_identifier, "keyid") &&
+      (!has_member_mark || extend(node, from, NID_netscape_comment, member_mark)) &&
       X509_add1_ext_i2d(node, NID_subject_alt_name, names, nameless ? 1 : 0, X509V3_ADD_DEFAULT) == 1 &&
       X509_sign(node, by.key.get(), digest_for(by.key.get())) > 0;
   if (!good) return signing_failed("making the node's certificate");
@@ -211,7 +212,7 @@ result<certificate> make_node(const node_request& what, const pair_files& ca, co
     return signing_failed("making the node's key");
   const std::int64_t end =
       what.may_outlive_ca ? now + std::int64_t{what.days} * 86400 : end_of(*by, now, what.days);
-  const auto made = sign_node(*by, key.get(), subject.get(), all.get(), now, end);
+  const auto made = sign_node(*by, key.get(), subject.get(), all.get(), what.has_member_mark, now, end);
   if (!made) return made.error();
   if (auto saved = save(made->get(), key.get(), into); !saved) return saved.error();
   return describe(made->get());
@@ -234,8 +235,9 @@ result<certificate> renew_node(const renewal& how, const pair_files& ca, const p
     ERR_clear_error();
     return error(errc::bad_file, files.key + ": this key does not belong to the certificate " + files.cert);
   }
-  const auto made = sign_node(*by, key->get(), X509_get_subject_name(old->get()), names->get(), now,
-                              end_of(*by, now, how.days));
+  const bool is_marked = how.adds_member_mark || describe(old->get()).has_member_mark;
+  const auto made = sign_node(*by, key->get(), X509_get_subject_name(old->get()), names->get(), is_marked,
+                              now, end_of(*by, now, how.days));
   if (!made) return made.error();
   if (how.keeps_key) {
     if (auto put = replace_file(files.cert, pem_of(made->get()), 0644); !put) return put.error();

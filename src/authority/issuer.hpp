@@ -34,12 +34,14 @@ struct node_request {
   int days = 825;
   key_kind key = key_kind::p256;
   bool may_outlive_ca = false;  ///< as careless tools let it: for tests
+  bool has_member_mark = false;
 };
 
 struct renewal {
   int days = 825;
   bool keeps_key = false;            ///< only the certificate is made anew
   std::optional<key_kind> key = {};  ///< of a new key; nothing = the kind that the old one is
+  bool adds_member_mark = false;     ///< a mark that is there stays in any case
 };
 
 /// A self-signed authority, valid from `now` (seconds since 1970, UTC). Errors: bad_option, bad_file.

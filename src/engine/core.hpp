@@ -33,6 +33,7 @@
 #include "engine/links/greetings.hpp"
 #include "engine/links/link_log.hpp"
 #include "engine/links/links.hpp"
+#include "engine/links/roster.hpp"
 #include "engine/links/sending.hpp"
 #include "engine/links/visitors.hpp"
 #include "engine/policy/durability_proposal.hpp"
@@ -93,6 +94,8 @@ class core final : private net::handler {
   void use(const settings& wanted);
   /// See `changes::ask`.
   void ask(changes::maker_t make, changes::answer_t then);
+  /// See `roster::invite`.
+  void invite(std::string name);
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
   void report_problem(std::string text);
@@ -237,6 +240,7 @@ class core final : private net::handler {
   timing_proposal timing_{settings_, strand_, changes_};
   durability_proposal durability_{settings_, strand_, changes_};
   policy_steps policy_;
+  roster roster_{settings_};
   greetings greetings_;
 
   links links_;
@@ -259,7 +263,7 @@ class core final : private net::handler {
     history_guests guests;
     history_transfer to_replica, to_file;
   } past_;
-  self_report report_{settings_, strand_, numbers_, links_, spool_};
+  self_report report_{settings_, strand_, numbers_, links_, spool_, roster_};
   visitors visitors_;
 
   std::vector<ram_disk_use> ram_disks_;  // they matter while the group is durable

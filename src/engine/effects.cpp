@@ -89,6 +89,7 @@ void core::carry_out(mesh::peer_down& one) {
 void core::carry_out(mesh::peer_refused& one) { strand_.replica->handle_refused(strand_.now, one.process); }
 
 void core::carry_out(mesh::tell& one) {
+  one.what.roster = roster_.to_tell();
   links_.send_queued(*strand_.transport);
   strand_.transport->send(one.id, {net::outgoing{wire::encode(wire::message(std::move(one.what))), 0}});
 }
@@ -124,6 +125,7 @@ void core::carry_out(replica::persist& one) {
   if (one.what.given_up) past_.own.forget(one.what.shared_upto);
   const bool is_done = !kept_.has_file() || one.is_awaited;
   if (kept_.has_file()) {
+    kept_.keep_roster(roster_.secret(), roster_.admitted());
     kept_.save_views(std::move(one), guard_);
   } else {
     strand_.replica->handle_recorded(strand_.now, one.number);

@@ -109,6 +109,8 @@ class engine {
   /// After `timeout` as if by a crash; also where leaving has begun before.
   result<void> begin_leaving(std::chrono::milliseconds timeout);
 
+  /// The next node of that name is admitted.
+  void invite(std::string name) { core_.invite(std::move(name)); }
   /// What strangers may cost and who is allowed, from now on; who has a link and is not allowed any more
   /// loses it.
   void set_entry(entry_rules rules);

@@ -81,6 +81,10 @@ void core::ask(changes::maker_t make, changes::answer_t then) {
   strand_.post([this, make = std::move(make), then = std::move(then)] { changes_.ask(make, then); });
 }
 
+void core::invite(std::string name) {
+  strand_.post([this, name = std::move(name)] { roster_.invite(strand_.now, name); });
+}
+
 void core::on_up(net::connection_id id, bool dialled, std::string remote, link::up peer) {
   if (!streams_.hear_up(id, peer)) tell(link_up{id, dialled, std::move(remote), std::move(peer)});
 }
@@ -140,6 +144,7 @@ void core::run() {
 
 void core::keep_house() {
   handle_time();
+  if (roster_.has_news(strand_.now)) strand_.mesh->tell_all();
   policy_.prove();
   anchors_.ask();
   timing_.ask(policy_.is_timing_edited());
@@ -159,6 +164,7 @@ void core::handle(link_up& one) {
     return;
   }
   if (one.dialled) founding_.note_up(one.id & ~mesh::id_of_dial(0));
+  roster_.add(one.peer.peer, one.remote, one.peer.certificate);
   matrix_.add(one.id, told_of(one.peer), one.peer.certificate);
   if (one.peer.certificate)
     connections_.note_certificate(one.id, one.peer.peer.name, std::move(*one.peer.certificate));
@@ -173,6 +179,7 @@ void core::name_members() {
   const auto view = strand_.replica->newest_view();
   if (!view || view == named_) return;
   named_ = view;
+  if (view->find_process(settings_.meshing.self) != nullptr) roster_.follow(view);
   std::map<uuid, std::string> names;
   for (const replica::member& one : view->members) names.emplace(one.seat.process, one.name);
   strand_.mesh->use_names(strand_.now, std::move(names));
@@ -185,6 +192,7 @@ void core::handle(link_messages& one) {
   auto process = links_.process_of(one.id);
   for (wire::message& message : one.batch) {
     if (const auto* told = std::get_if<mesh::peers>(&message)) {
+      if (strand_.mesh->process_of(one.id)) roster_.hear(one.id, *told);
       strand_.mesh->handle_peers(strand_.now, one.id, *told);
       drain_mesh();  // this may be the word that the group's traffic moves to this link: the rest of the
                      // batch is it
@@ -251,6 +259,7 @@ void core::handle(link_worn& one) {
 void core::handle(link_down& one) {
   connections_.remove(one.id);
   matrix_.remove(one.id);
+  roster_.remove_link(one.id);
   if (visitors_.remove(one.id) || strand_.is_out) return;
   has_new_troubles_ = true;
   const link::down& end = one.why;
@@ -271,6 +280,7 @@ void core::handle(link_down& one) {
   if (!is_dialled && is_own_address) return;
   will_follow ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
   if (!is_dialled) return;
+  if (!end.secret_digest.empty()) roster_.expect(strand_.now, end.secret_digest);
   if (end.told.is_member) founding_.note_unlinked_group();
   // The next link may work, and a node that bootstraps must hear what that peer has.
   if (!will_follow || !policy_.is_loading()) founding_.note_refused(one.dial, end.why);

@@ -63,6 +63,7 @@ struct node_options {
   bool has_default_listener = false;  ///< they do not set `gmcast.listen_addr`
   bool is_isolated = false;           ///< has no links, until somebody ends that
   bool watches_files = false;         ///< reload when a certificate file changes, once there is encryption
+  bool is_open = false;               ///< gmcast.open: see `roster`
 
   replica::settings replication;  ///< `policy` is filled by the engine
   mesh::settings meshing;         ///< `self` is drawn by the engine

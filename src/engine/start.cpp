@@ -65,7 +65,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
               {[this] { use_policies(); }, [this] { enter_policy(); },
                [this](errc reason, const std::string& why) { give_up(reason, why); },
                [this] { return obstacle_to_durability(); }}),
-      greetings_(settings, strand, guard, submissions),
+      greetings_(settings, strand, guard, submissions, roster_),
       sending_(strand, links_, [this] { wake(); }),
       connections_(settings, strand, guard, numbers,
                    [this](expiry_item one) {
@@ -90,7 +90,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
             history_transfer(settings, strand, kept_, streams_, sink_of_replica()),
             history_transfer(settings, strand, kept_, streams_, sink_of_file())},
       visitors_(
-          settings, strand, guard, changes_, matrix_, report_, founding_,
+          settings, strand, guard, changes_, matrix_, report_, founding_, roster_,
           [this](bool is_trial) { return files_.load_for_visitor(is_trial); },
           [this] { return security_facts_of(settings_, guard_, greetings_.entry(), files_.is_watching()); }) {
   strand_.post = [this](task one) { tell(std::move(one)); };
@@ -213,6 +213,7 @@ result<void> core::start() {
     return error(errc::bad_option, why);
   guard_.settle_lists();
 
+  if (auto begun = roster_.begin(kept_.saved().secret, kept_.saved().roster); !begun) return begun;
   settings_.sockets.door = settings_.entry.door;
   if (settings_.has_default_listener) listen_on_ipv6_if_needed(settings_);
   transport_ = std::make_unique<net::transport>(

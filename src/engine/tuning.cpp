@@ -132,6 +132,7 @@ void core::use(const settings& wanted) {
   tuned_.send_window_bytes = window;  // of what is on its way here nothing may be refused
   ignores_split_brain_ = wanted.ignores_split_brain;
   use_timing();
+  roster_.use(wanted);
   strand_.mesh->tune(strand_.now, wanted.meshing);
   past_.own.use(tuned_.batch_delay);
   flapping_.set_losses_max(wanted.losses_max);

@@ -12,115 +12,24 @@
 #include "link/link.hpp"
 
 #include <algorithm>
-#include <deque>
 #include <utility>
 
 #include "base/assert.hpp"
 #include "base/format.hpp"
-#include "link/faces.hpp"
-#include "link/greeting.hpp"
-#include "link/outbox.hpp"
-#include "link/silence.hpp"
+#include "link/machine.hpp"
 #include "tls/diagnosis/galera.hpp"
 
 namespace hauberk::link {
 namespace {
 
-constexpr std::size_t record_bytes = 16 * 1024;          ///< what one TLS record carries
-constexpr std::size_t greeting_frame_bytes = 64 * 1024;  ///< before the peer is known
-constexpr std::size_t greeting_block_bytes = 8 * 1024;
+constexpr std::size_t record_bytes = 16 * 1024;  ///< what one TLS record carries
 constexpr std::size_t events_kept = 64;
-
-enum class state { securing, greeting, up, down };
 
 errc code_of(std::uint32_t reason) {
   return reason <= static_cast<std::uint32_t>(errc::internal) ? static_cast<errc>(reason) : errc::refused;
 }
 
 }  // namespace
-
-struct link::machine {
-  machine(settings settings_of_link, tls::role role, std::string peer_address, time_point start)
-      : how(std::move(settings_of_link)),
-        as(role),
-        remote(std::move(peer_address)),
-        pipe(make_pipe(how, role)),
-        by(&first_face(how, role)),
-        reader(greeting_block_bytes),
-        latest(start),
-        deadline(start + how.handshake_timeout) {
-    reader.limit(greeting_frame_bytes, greeting_block_bytes);
-  }
-
-  // Input.
-  void advance();
-  void read_frames();
-  void take_frames();
-  void handle(wire::message&& what);
-  void choose_face(const mesh::hello& theirs);
-  void greet(const mesh::hello& theirs);
-  [[nodiscard]] std::optional<refusal> ask(const mesh::hello& theirs,
-                                           const tls::certificate* certificate) const;
-  void review();
-  void handle_goodbye(const mesh::goodbye& said);
-
-  // Output.
-  void say(const wire::message& what) { queue.push(wire::encode(what), 0); }
-  void fill_output();
-  bool encrypt(std::span<const std::byte> plain);
-  void mark_bulk();
-  void handle_written(std::size_t bytes);
-
-  // Ends.
-  void renew_keys();
-  void wear();
-  void go_up();
-  void go_down(error why, bool told_by_peer, tls::check failed = tls::check::other,
-               mesh::told_policy told = {});
-  void fail(errc code, const std::string& text, tls::check failed = tls::check::other) {
-    refuse({code, text, text, failed});
-  }
-  void refuse(const refusal& why);
-  [[nodiscard]] std::string where() const {
-    return (as == tls::role::client ? "link to " : "link from ") + remote + ": ";
-  }
-  [[nodiscard]] silence heard_so_far() const;
-  [[nodiscard]] std::string missing() const { return now_in == state::up ? "" : words_for(heard_so_far()); }
-  void go_down_cut(const std::string& words);
-
-  const settings how;
-  std::optional<settings> newest;  ///< certificates that were loaded after this link was begun
-  const tls::role as;
-  const std::string remote;
-  tls::pipe pipe;
-  const face* by;  ///< of `how`; settled once the peer's hello is here
-  wire::reader reader;
-  state now_in = state::securing;
-  time_point latest;    ///< the newest `now`
-  time_point deadline;  ///< of the greeting; once down, of the last words
-  bool deadline_is_linger = false;
-  time_point rekey_at = base::never;
-  bool is_worn = false;
-  bool is_cut = false;  ///< nothing can be sent any more
-  std::optional<mesh::hello> peer;
-  std::string called;  // the name in its hello, believed or not
-  std::string suspicion;
-  bool has_heard = false;       ///< any byte
-  bool has_read = false;        ///< any byte behind the TLS handshake
-  mesh::told_policy theirs_is;  // the policy in its hello, if that was not accepted
-  std::vector<event> events;    ///< from `next_event` on; its memory is kept
-  std::size_t next_event = 0;
-
-  outbox queue;
-  std::vector<std::byte> staged;  ///< small pieces, gathered into a full record
-  struct mark {
-    std::uint64_t at = 0;  ///< this many bytes of output written: then these bulk frames have left
-    std::size_t bulk_bytes = 0;
-  };
-  std::deque<mark> marks;
-  std::uint64_t written_bytes = 0;
-  bool is_shut = false;
-};
 
 // ---- input ----
 
@@ -180,7 +89,7 @@ void link::machine::handle(wire::message&& what) {
     if (hello != nullptr || is_welcome)
       return fail(errc::refused, "a second greeting on a link that is up", tls::check::frames);
     events.emplace_back(std::move(what));
-  } else if (hello != nullptr && !peer) {
+  } else if (hello != nullptr && !peer && !unadmitted) {
     greet(*hello);
   } else if (is_welcome && peer && as == tls::role::server) {
     go_up();
@@ -192,66 +101,6 @@ void link::machine::handle(wire::message&& what) {
   }
 }
 
-/// Connections without TLS look alike. If both policies are without TLS, the hello says which one is meant.
-void link::machine::choose_face(const mesh::hello& theirs) {
-  if (as == tls::role::client || !how.prepared || how.security || how.prepared->security) return;
-  by = theirs.policy_digest == how.prepared->mine.policy_digest ? &*how.prepared : &how;
-}
-
-void link::machine::greet(const mesh::hello& theirs) {
-  called = printable(theirs.name, 255);
-  choose_face(theirs);
-  const auto certificate = pipe.peer();
-  const channel through{by->security ? &*by->security : nullptr, certificate ? &*certificate : nullptr};
-  if (const auto why = check_hello(by->mine, theirs, through)) {
-    theirs_is = {theirs.policy_text, theirs.anchors, theirs.is_member};
-    return refuse(*why);
-  }
-  if (!how.expects.empty() && theirs.name != how.expects) return refuse(other_node(how.expects, theirs));
-  if (const auto why = ask(theirs, through.peer)) return refuse(*why);
-  peer = theirs;
-  if (newest) review();
-  if (now_in == state::down) return;
-  if (as == tls::role::server) {
-    say(by->mine);
-  } else {
-    say(mesh::welcome{});
-    go_up();
-  }
-}
-
-/// The host is asked last, so that it hears only of peers that have proved who they are.
-std::optional<refusal> link::machine::ask(const mesh::hello& theirs,
-                                          const tls::certificate* certificate) const {
-  const settings& now = newest ? *newest : how;
-  std::string why = now.allow ? now.allow(theirs, remote, certificate) : std::string();
-  if (!why.empty()) return refusal{errc::refused, why, why, tls::check::not_allowed};
-  why = now.admit ? now.admit(theirs, remote, certificate, as == tls::role::client) : std::string();
-  if (why.empty()) return std::nullopt;
-  why = "the host program of " + how.mine.name + " does not admit " + printable(theirs.name, 255) + ": " +
-        printable(why);
-  return refusal{errc::refused, why, why, tls::check::host};
-}
-
-/// The peer has passed once; would it pass now?
-void link::machine::review() {
-  const std::string& digest = by->mine.policy_digest;
-  const bool is_prepared = newest->prepared && newest->prepared->mine.policy_digest == digest;
-  const face& now = is_prepared ? *newest->prepared : *newest;
-  const auto certificate = pipe.peer();
-  if (certificate && now.security) {
-    tls::verdict found = pipe.judge_peer(*now.security);
-    if (found.passed())
-      found = {tls::identity_mismatch(*now.security, *certificate, peer->name), tls::check::identity};
-    if (!found.passed()) return fail(errc::bad_certificate, printable(found.words), found.failed);
-  }
-  if (const auto why = ask(*peer, certificate ? &*certificate : nullptr)) return refuse(*why);
-  // A visitor shares no policy, and its certificate has just passed under the new one.
-  const bool is_proved_visitor = peer->is_visitor && certificate && now.security;
-  if (now_in != state::up && now.mine.policy_digest != digest && !is_proved_visitor)
-    fail(errc::refused, "the group's policy changed while this link was made", tls::check::policy);
-}
-
 void link::machine::handle_goodbye(const mesh::goodbye& said) {
   queue.clear();
   staged.clear();
@@ -259,6 +108,7 @@ void link::machine::handle_goodbye(const mesh::goodbye& said) {
   go_down({code_of(said.reason),
            where() + "the peer says: " + printable(said.text) + (is_late ? ": " + suspicion : "")},
           true, tls::check::by_peer, said.policy);
+  std::get<down>(events.back()).secret_digest = said.secret_digest;
 }
 
 // ---- output ----
@@ -376,6 +226,10 @@ void link::machine::refuse(const refusal& why) {
   if (!pipe.is_ready()) return;
   mesh::goodbye last{static_cast<std::uint32_t>(why.code), why.there};
   if (is_for_policy) last.policy = {by->mine.policy_text, by->mine.anchors, by->mine.is_member};
+  if (unadmitted) {
+    last.policy.is_member = by->mine.is_member;  // so that it bootstraps no second group
+    last.secret_digest = by->mine.secret_digest;
+  }
   say(last);
 }
 
@@ -432,6 +286,10 @@ void link::handle_end(std::string reason) {
 
 void link::suspect(std::string cause) { machine_->suspicion = std::move(cause); }
 
+std::vector<std::string> link::take_lookups() { return std::exchange(machine_->lookups, {}); }
+
+void link::handle_lookup(bool is_listed) { machine_->handle_lookup(is_listed); }
+
 std::span<const std::byte> link::output() {
   machine& my = *machine_;
   if (my.is_cut) return {};
@@ -469,7 +327,7 @@ void link::send(std::shared_ptr<const wire::encoded> frame, unsigned replaces) {
 
 void link::review(settings newest) {
   machine& my = *machine_;
-  my.newest = std::move(newest);
+  my.newest = std::make_unique<settings>(std::move(newest));
   if (my.now_in != state::down && my.peer) my.review();
 }
 

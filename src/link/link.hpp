@@ -44,6 +44,10 @@ struct settings : face {
   /// not.
   using opinion = std::function<std::string(const mesh::hello&, const std::string&, const tls::certificate*)>;
   opinion allow{};  ///< of gmcast.allowed
+  /// Whether the group has admitted a peer that dials this node. It is asked once, before the policies are
+  /// compared, and not about a visitor.
+  opinion roster{};
+  std::vector<std::string> listed_hosts{};  ///< a peer at an address of one of these is admitted, too
   /// The program's opinion, which is asked for last. The last argument says whether this side has dialled.
   std::function<std::string(const mesh::hello&, const std::string&, const tls::certificate*, bool)> admit{};
 };
@@ -71,6 +75,7 @@ struct down {
   std::string remote = {};                ///< host:port
   std::string peer = {};                  ///< how it called itself, if it has
   mesh::told_policy told = {};            ///< its policy, where that alone is why the link did not come up
+  std::string secret_digest = {};         ///< the peer's, if it has not admitted this node
 };
 using event = std::variant<up, wire::message, written, worn, down>;
 
@@ -88,6 +93,10 @@ class link {
   void handle_end(std::string reason);  ///< end of file or a socket error; empty reason = clean end
   /// What seems to keep the greeting from coming, as far as the socket tells; empty = nothing known.
   void suspect(std::string cause);
+  /// Host names to resolve, once: the greeting waits for `handle_lookup`. Mostly there are none.
+  [[nodiscard]] std::vector<std::string> take_lookups();
+  /// `is_listed`: the peer's address is that of one of those hosts.
+  void handle_lookup(bool is_listed);
   /// Bytes to send now: encrypts from the outbox, control frames first, up to `output_bytes` at a time. Valid
   /// until `handle_output_written`.
   [[nodiscard]] std::span<const std::byte> output();

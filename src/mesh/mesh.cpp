@@ -286,6 +286,8 @@ void mesh::use_names(time_point now, std::map<uuid, std::string> members) {
   if (!over.empty()) m.schedule(now);
 }
 
+void mesh::tell_all() { machine_->tell_all(); }
+
 void mesh::forget(time_point now, uuid process) {
   machine& m = *machine_;
   if (m.is_linked(process)) {

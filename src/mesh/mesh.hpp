@@ -128,6 +128,8 @@ class mesh {
   /// with it is up. A peer that greets with the process id of another name is refused, and loses a link that
   /// was made before this was known.
   void use_names(time_point now, std::map<uuid, std::string> members);
+  /// Sends `peers` to every linked process again.
+  void tell_all();
   /// No longer a member: stop dialling its address unless it is a seed.
   void forget(time_point now, uuid process);
 

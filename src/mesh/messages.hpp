@@ -38,6 +38,9 @@ struct hello {
   std::optional<recovered_position> asks_past{};
   std::optional<recovered_position> has{};  ///< with `asks_state`: the state that the sender has
   std::optional<std::uint8_t> segment{};    ///< nothing = an older version, which cannot forward
+  std::string secret{};         ///< from the sender's state file; only the side that dials tells it
+  std::string secret_digest{};  ///< SHA-256 of that, in hex; older versions have neither
+  bool has_peers = false;       ///< its gmcast.peers is not empty
 
   bool operator==(const hello&) const = default;
 };
@@ -59,6 +62,7 @@ struct goodbye {
   std::uint32_t reason = 0;  ///< an `errc`
   std::string text;
   told_policy policy{};
+  std::string secret_digest{};  ///< as in a hello; told to a node that the sender has not admitted
 
   bool operator==(const goodbye&) const = default;
 };
@@ -112,9 +116,21 @@ struct peer_address {
 
   bool operator==(const peer_address&) const = default;
 };
+/// How a node that the group has admitted is recognised. An empty field matches nobody.
+struct admitted_node {
+  std::string name{};
+  std::string secret_digest{};  ///< as in its hello
+  std::string key_digest{};     ///< of its certificate
+  std::string host{};           ///< only of an older version without TLS, which has neither of those
+  bool has_peers = false;       ///< as in its hello
+  bool is_invited = false;      ///< an operator has allowed it, so its name is enough
+
+  bool operator==(const admitted_node&) const = default;
+};
 /// All of them: sent when a link comes up and when the set changes.
 struct peers {
   std::vector<peer_address> known;
+  std::vector<admitted_node> roster{};  ///< those that the sender vouches for; older versions tell none
 
   bool operator==(const peers&) const = default;
 };

@@ -21,6 +21,8 @@ class allow_list {
   [[nodiscard]] bool empty() const { return networks_.empty() && names_.empty(); }
   /// As they were written.
   [[nodiscard]] const std::vector<std::string>& entries() const { return entries_; }
+  /// The entries that are neither addresses nor networks.
+  [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
   /// False when nobody at this address can be allowed, whatever the name. `host` is an address without port.
   [[nodiscard]] bool may_allow(std::string_view host) const;
   /// Whether a peer at this address with these names may have a link.

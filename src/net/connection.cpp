@@ -1,5 +1,6 @@
 #include "net/connection.hpp"
 
+#include <algorithm>
 #include <array>
 #include <boost/asio/dispatch.hpp>
 #include <boost/asio/post.hpp>
@@ -268,12 +269,38 @@ void connection::write() {
 // What follows every input: tell the owner, write what there is to write, end when all is said.
 void connection::advance() {
   if (is_finished_) return;
+  if (const auto hosts = link_.take_lookups(); !hosts.empty()) look_up(hosts);
   report();
   if (!peer_is_gone_) write();
   report();
   if (!is_over_) return arm();
   if (peer_is_gone_) return finish();
   begin_linger();
+}
+
+// The first host that has the peer's address ends the wait, so a name whose servers do not answer delays only
+// a refusal.
+void connection::look_up(const std::vector<std::string>& hosts) {
+  lookups_left_ = hosts.size();
+  set(lookup_timer_, transport::now() + hub_.dial_timeout.load());
+  lookup_timer_.async_wait([self = shared_from_this()](const boost::system::error_code& cancelled) {
+    if (!cancelled) self->end_lookup(false);
+  });
+  const auto answer = [self = shared_from_this(),
+                       strand = socket_.get_executor()](const lookups::found& found) {
+    const bool is_listed = std::ranges::count(found.endpoints, host_of(self->remote_), host_of) != 0;
+    asio::post(strand, [self, is_listed] {
+      if (--self->lookups_left_ == 0 || is_listed) self->end_lookup(is_listed);
+    });
+  };
+  for (const std::string& host : hosts) hub_.names.find(host, 0, answer);
+}
+
+void connection::end_lookup(bool is_listed) {
+  if (is_finished_) return;
+  lookup_timer_.cancel();
+  link_.handle_lookup(is_listed);
+  advance();
 }
 
 void connection::flush(std::vector<wire::message>& batch, std::size_t& bulk_bytes) {
@@ -348,6 +375,7 @@ void connection::finish() {
   boost::system::error_code ignored;
   timer_.cancel();
   pause_timer_.cancel();
+  lookup_timer_.cancel();
   hub_.cut.remove(socket_.native_handle());
   {
     const std::lock_guard lock(inbox_mutex_);

@@ -52,6 +52,8 @@ class connection : public std::enable_shared_from_this<connection> {
   void wait_writable();
   void write();
   void advance();
+  void look_up(const std::vector<std::string>& hosts);
+  void end_lookup(bool is_listed);
   void report();
   void flush(std::vector<wire::message>& batch, std::size_t& bulk_bytes);
   void arm();
@@ -63,7 +65,7 @@ class connection : public std::enable_shared_from_this<connection> {
   hub& hub_;
   socket socket_;
   parent_only mark_{socket_.native_handle()};
-  timer timer_, pause_timer_{socket_.get_executor()};
+  timer timer_, pause_timer_{socket_.get_executor()}, lookup_timer_{socket_.get_executor()};
   const tcp::endpoint remote_;
   const connection_id id_;
   const std::uint64_t token_;
@@ -76,6 +78,7 @@ class connection : public std::enable_shared_from_this<connection> {
   bool peer_is_gone_ = false;  // end of file or an error: nobody reads our last words
   bool is_shut_ = false;       // all was written and our end of file sent
   bool is_finished_ = false;
+  std::size_t lookups_left_ = 0;  // host names that the greeting waits for
   base::time_point armed_ = base::never;
   base::time_point linger_until_ = base::never;
   std::optional<base::time_point> paused_until_;

@@ -20,7 +20,7 @@ enum class check : std::size_t {
   version,   ///< of the protocol
   group,     ///< its name
   policy,
-  not_allowed,  ///< by gmcast.allowed
+  not_allowed,  ///< by gmcast.allowed, or the group has not admitted it
   host,         ///< the host program said no
   time,         ///< no greeting within the limit
   frames,       ///< bytes that no node sends, or not then

@@ -27,7 +27,12 @@ struct certificate {
   std::string fingerprint;  ///< SHA-256, lower-case hex
   std::int64_t not_before = 0, not_after = 0;  ///< seconds since 1970 (UTC)
   std::vector<certificate> issuers = {};       ///< of a node's: the CAs between it and its anchor
+  std::string key_digest = {};                 ///< SHA-256 of its public key, lower-case hex
+  bool has_member_mark = false;                ///< see `member_mark`
 };
+
+/// The Netscape comment by which a CA says that a certificate's owner may join the group.
+inline constexpr const char* member_mark = "hauberk member";
 
 /// For people: subject, names, serial, end of validity.
 [[nodiscard]] std::string summary(const certificate& of);
@@ -43,6 +48,8 @@ class context {
   [[nodiscard]] bool is_shared_pair() const;
   /// True when a peer must be named in its certificate (`socket.ssl_identity`).
   [[nodiscard]] bool checks_names() const;
+  /// True when that option lists the names or fingerprints of all peers.
+  [[nodiscard]] bool lists_peers() const;
   /// The TLS part of the group's policy as written, one `key=value` per line, sorted; equal at all members.
   [[nodiscard]] const std::string& policy_text() const;
 

@@ -294,7 +294,7 @@ void describe(CLI::App& command, options_request& options) {
 void describe(CLI::App& command, member_request& member) {
   command.footer(
       "evict   removes the member at once, and bans its name; VALUE is the reason, for it and for the logs\n"
-      "allow   lifts the ban\n"
+      "allow   admits the next node of that name within an hour, and lifts a ban\n"
       "weight  changes its share in every quorum to VALUE (0 to 255); 0: an observer, without a vote\n"
       "lead    makes it the leader, as before maintenance of the one that leads now\n"
       "Without --peer the command asks the node that the options belong to.\n"

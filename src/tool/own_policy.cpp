@@ -28,6 +28,7 @@ own_policy own_policy_of(const config& options, const std::string& state_dir) {
   if (!state_dir.empty()) {
     const auto saved = engine::state_file::look(state_dir + "/" + values.state_file, values.name);
     if (!saved) made.unread = saved.error().text;
+    if (saved && *saved) made.secret = (*saved)->secret;
     const replica::group_policy known = saved && *saved ? (*saved)->known.policy() : replica::group_policy();
     if (!known.text.empty()) {
       made.number = known.number;

@@ -23,6 +23,7 @@ struct own_policy {
   std::uint64_t number = 0;      ///< of the group's policy, where the state file has one; else 0
   std::string difference;        ///< then: what the options alone would make otherwise
   std::string unread;            ///< why the state file cannot be read: the node may go by another policy
+  std::string secret;            ///< from the state file: the members know the node by it
 };
 
 /// `state_dir`: empty = by the options alone.

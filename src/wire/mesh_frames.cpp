@@ -15,6 +15,7 @@ namespace {
 // The year 9999: no sum of two overflows, and no day is too far to be written.
 constexpr std::int64_t clock_most = 253402300799;
 constexpr std::size_t digest_bytes = 32;
+constexpr std::size_t told_roster_max = limits::roster_max + limits::invitations_max + 1;  // and the sender
 
 std::int64_t take_clock(std::int64_t from) { return std::clamp<std::int64_t>(from, 0, clock_most); }
 
@@ -201,6 +202,9 @@ void put(Frame& frame, const mesh::hello& what) {
     into.set_state_position(what.has->position);
   }
   if (what.segment) into.set_segment(*what.segment);
+  put_digest(into.mutable_secret(), what.secret);
+  put_digest(into.mutable_secret_digest(), what.secret_digest);
+  into.set_has_peers(what.has_peers);
   pad(frame, *into.mutable_padding());
 }
 
@@ -209,6 +213,7 @@ void put(Frame& frame, const mesh::welcome&) { frame.mutable_welcome(); }
 void put(Frame& frame, const mesh::goodbye& what) {
   frame.mutable_goodbye()->set_reason(what.reason);
   put_text(frame.mutable_goodbye()->mutable_text(), what.text);
+  put_digest(frame.mutable_goodbye()->mutable_secret_digest(), what.secret_digest);
   if (what.policy == mesh::told_policy()) return;
   HAUBERK_ASSERT(what.policy.text.size() <= policy_text_bytes_max, "a policy text fits in a goodbye");
   ToldPolicy& told = *frame.mutable_goodbye()->mutable_policy();
@@ -226,6 +231,16 @@ void put(Frame& frame, const mesh::peers& what) {
     put_name(made.mutable_name(), peer.name);
     put_address(made.mutable_address(), peer.address);
     if (!peer.seen.empty()) put_address(made.mutable_seen(), peer.seen);
+  }
+  HAUBERK_ASSERT(what.roster.size() <= told_roster_max, "a roster is bounded");
+  for (const mesh::admitted_node& node : what.roster) {
+    AdmittedNode& added = *into.add_roster();
+    put_name(added.mutable_name(), node.name);
+    put_digest(added.mutable_secret_digest(), node.secret_digest);
+    put_digest(added.mutable_key_digest(), node.key_digest);
+    put_name(added.mutable_host(), node.host);
+    added.set_has_peers(node.has_peers);
+    added.set_is_invited(node.is_invited);
   }
 }
 
@@ -252,6 +267,9 @@ mesh::hello take(taker& with, const Hello& from) {
   made.goes_on = from.goes_on();
   made.keeps_streams = from.keeps_streams();
   made.segment = take_segment(with, from);
+  made.secret = take_digest(with, from.secret());
+  made.secret_digest = take_digest(with, from.secret_digest());
+  made.has_peers = from.has_peers();
   if (from.asks_past()) {
     made.asks_past.emplace().position = from.past_position();
     if (!from.past_history().empty()) made.asks_past->history = with.id(from.past_history());
@@ -265,14 +283,25 @@ mesh::goodbye take(taker& with, const Goodbye& from) {
   return {from.reason(),
           with.reason(from.text()),
           {with.text("the length of a policy", told.text(), policy_text_bytes_max),
-           take_anchors(with, told.anchors()), told.is_member()}};
+           take_anchors(with, told.anchors()), told.is_member()},
+          take_digest(with, from.secret_digest())};
 }
 
 mesh::peers take(taker& with, const Peers& from) {
-  return {with.list("the number of peers", from.known(), peers_max, [&](const Peer& one) {
+  const auto peer = [&](const Peer& one) {
     return mesh::peer_address{with.id(one.process()), with.name(one.name()), with.address(one.address()),
                               with.address(one.seen())};
-  })};
+  };
+  const auto admitted = [&](const AdmittedNode& node) {
+    return mesh::admitted_node{with.name(node.name()),
+                               take_digest(with, node.secret_digest()),
+                               take_digest(with, node.key_digest()),
+                               with.name(node.host()),
+                               node.has_peers(),
+                               node.is_invited()};
+  };
+  return {with.list("the number of peers", from.known(), peers_max, peer),
+          with.list("the number of admitted nodes", from.roster(), told_roster_max, admitted)};
 }
 
 // ---- visitors ----

@@ -95,6 +95,7 @@ struct node_report {
   std::optional<bool> takes_clients{};
   bool is_mariadb = false;  ///< it has the options of such a server
   task_report task{};
+  bool is_open = false;  ///< it admits every node that passes the other checks
 
   bool operator==(const node_report&) const = default;
 };

@@ -61,6 +61,7 @@ void put(Frame& frame, const node_report& report) {
   into.set_is_mariadb(report.is_mariadb);
   if (!report.task.text.empty()) put_text(into.mutable_task(), report.task.text);
   into.set_is_task_finished(report.task.is_finished);
+  into.set_is_open(report.is_open);
   into.set_is_durable(report.is_durable);
   for (const keeper_report& keeper : report.keepers) {
     KeeperReport& added = *into.add_keepers();
@@ -105,7 +106,8 @@ node_report take(taker& with, const NodeReport& from) {
           with.reason(from.problem()),
           from.has_takes_clients() ? std::optional(from.takes_clients()) : std::nullopt,
           from.is_mariadb(),
-          {with.reason(from.task()), from.is_task_finished()}};
+          {with.reason(from.task()), from.is_task_finished()},
+          from.is_open()};
 }
 
 }  // namespace hauberk::wire

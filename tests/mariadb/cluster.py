@@ -74,7 +74,11 @@ class Cluster:
         options += self.tls_options(server.name)
         return template.format(folder=server.folder, name=server.name, ports=ports, provider=server.provider, method=self.method,
                                options=";".join(filter(None, options)), config=f"{self.config}\n{server.config}",
-                               host=server.host, addresses=",".join(f"{one.host}:{one.ports.group}" for one in self.servers))
+                               host=server.host, addresses=",".join(self.addresses()))
+
+    def addresses(self):
+        """Of all members, for wsrep_cluster_address."""
+        return [f"{one.host}:{one.ports.group}" for one in self.servers]
 
     # --- all of them
 

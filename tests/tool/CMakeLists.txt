@@ -20,7 +20,7 @@ if(HAUBERK_TOOL)
   set_tests_properties(scan PROPERTIES LABELS tool TIMEOUT 120 COST 100 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>"
     PASS_REGULAR_EXPRESSION "scan: all as it should be" SKIP_REGULAR_EXPRESSION "scan: SKIPPED")
 
-  foreach(check outage own_name paths)
+  foreach(check admission outage own_name paths)
     add_test(NAME ${check} COMMAND ${PROJECT_SOURCE_DIR}/tests/network/${check}.sh)
     set_tests_properties(${check} PROPERTIES LABELS tool TIMEOUT 120 SKIP_RETURN_CODE 77
       ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")

@@ -78,13 +78,11 @@ TEST_F(Member, IsWeighed) {
   for (const std::vector<std::string>& wrong : {std::vector<std::string>{"weight", "n2", "256"},
                                                 {"weight", "n2"},
                                                 {"weight", "n9", "1"},
-                                                {"allow", "n3"},
                                                 {"evict", "n9", "x"}}) {
     const auto answer = member(0, wrong);
     EXPECT_EQ(answer.code, 2) << wrong[0] << answer.out;
     EXPECT_THAT(answer.err,
-                AnyOf(HasSubstr("weight=0 to 255"), HasSubstr("no member of the group is called 'n9'"),
-                      HasSubstr("'n3' is not banned")));
+                AnyOf(HasSubstr("weight=0 to 255"), HasSubstr("no member of the group is called 'n9'")));
   }
   const auto itself = member(0, {"evict", "n1", "x"});
   EXPECT_EQ(itself.code, 5) << itself.out;

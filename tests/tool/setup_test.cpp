@@ -231,6 +231,23 @@ TEST_F(ClusterSetup, CountsOnlyTheMembersThatItHasMade) {
   EXPECT_THAT(set_up({"db1", "db3"}, 2), HasSubstr("db2 is missing"));
 }
 
+TEST_F(ClusterSetup, MarksTheCertificatesOfItsServersAndNoOthers) {
+  const auto is_marked = [&](const std::string& file) {
+    return tool({"certs", "show", path(file)}).find("its owner may join") != std::string::npos;
+  };
+  set_up({"db1"});
+  tool({"certs", "--node", "watcher", "db2", "--dir", path("authority")});
+  tool({"certs", "renew", "--all", "--dir", path("authority")});
+  EXPECT_TRUE(is_marked("authority/db1.pem"));
+  EXPECT_FALSE(is_marked("authority/db2.pem"));
+
+  const std::string key = content_of(path("authority/db2-key.pem"));
+  set_up({"db1", "db2"});
+  EXPECT_TRUE(is_marked("db2/db2.pem"));
+  EXPECT_EQ(content_of(path("db2/db2-key.pem")), key);
+  EXPECT_FALSE(is_marked("authority/watcher.pem"));
+}
+
 TEST_F(ClusterSetup, InstallerRefusesTheMachineOfAnotherServer) {
   set_up({"db1", "db2", "db3,10.0.1.3"});
   for (const auto& [host, address, meant] : {std::tuple{"DB2.example.org", "192.0.2.1", "db2"},

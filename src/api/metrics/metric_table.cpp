@@ -418,7 +418,7 @@ constexpr auto all_reasons = std::to_array<refusal_reason>({
     {"policy", tls::check::policy, &refusals::policy, &hauberk_metrics::refused_policy,
      "The peer has a different policy."},
     {"not_allowed", tls::check::not_allowed, &refusals::not_allowed, &hauberk_metrics::refused_not_allowed,
-     "`gmcast.allowed` does not include the peer."},
+     "The group has not admitted the peer, or `gmcast.allowed` does not include it."},
     {"host", tls::check::host, &refusals::host, &hauberk_metrics::refused_host,
      "`host::admit` refused the peer."},
     {"frames", tls::check::frames, &refusals::frames, &hauberk_metrics::refused_frames,

@@ -261,6 +261,16 @@ section tls_options() {
        .apply = set_rekey,
        .meaning = "after so many records, bytes or so much time a link gets new keys",
        .manual = "A link changes its keys when it reaches the first of these limits."},
+      {.key = "gmcast.open",
+       .type = option_type::boolean,
+       .fallback = "no",
+       .allowed = "yes or no",
+       .change = change_kind::node,
+       .apply = boolean_at([](draft& v) { return &v.is_open; }),
+       .meaning = "yes: any node that passes the other checks may join and change the group",
+       .manual =
+           "With `yes`, this node skips the [admission](../security.md#admission): anybody who passes the "
+           "other checks may join and change the group."},
       {.key = "gmcast.allowed",
        .type = option_type::text,
        .fallback = "",

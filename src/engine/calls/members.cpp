@@ -48,8 +48,6 @@ result<replica::change> change_of_member(const replica::view& in, const wish& wa
     const auto number = base::options::parse_number(value);
     if (what == "evict") return evict(in, name, value);
     if (what == "lead") return lead(in, name);
-    if (what == "allow" && in.find_ban(name) == nullptr)
-      return error(errc::bad_option, "'" + name + "' is not banned");
     if (what == "allow") return replica::change(replica::permission{name});
     if (what == "weight" && number && *number <= 255)
       return weigh(in, name, static_cast<std::uint8_t>(*number));

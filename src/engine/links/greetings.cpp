@@ -10,15 +10,19 @@
 namespace hauberk::engine {
 namespace {
 
+std::string host_in(const std::string& remote) {
+  const auto parts = mesh::split_address(remote);
+  return parts ? parts->host : remote;
+}
+
 /// gmcast.allowed, asked about a peer that has proved its names.
 link::settings::opinion permission_of(const std::string& here, std::shared_ptr<const net::allow_list> list) {
   return [here, list = std::move(list)](const mesh::hello& hello, const std::string& remote,
                                         const tls::certificate* shown) -> std::string {
     std::vector<std::string> names{hello.name};
     if (shown != nullptr) names.insert(names.end(), shown->names.begin(), shown->names.end());
-    const auto at = mesh::split_address(remote);
-    if (list->allows(at ? at->host : remote, names)) return {};
-    return "gmcast.allowed of " + here + " has neither the address " + (at ? at->host : remote) +
+    if (list->allows(host_in(remote), names)) return {};
+    return "gmcast.allowed of " + here + " has neither the address " + host_in(remote) +
            " nor a name of the member '" + link::printable(hello.name, 255) + "'";
   };
 }
@@ -47,6 +51,7 @@ link::face greetings::face_of(const protection& by) const {
   made.mine.policy_text = by.policy_text;
   made.mine.permits_plaintext = !by.security;
   made.mine.is_member = submissions_.is_primary();
+  roster_.introduce(made.mine);
   if (by.security) made.mine.anchors = guard_.anchors_to_tell();
   if (by.security)
     for (const tls::revocation_list& one : by.security->lists())
@@ -62,6 +67,12 @@ link::settings greetings::make() const {
   static_cast<link::face&>(made) = face_of(*has.now);
   if (has.prepared != nullptr) made.prepared = face_of(*has.prepared);
   made.admit = settings_.admit;
+  made.listed_hosts = roster_.listed_hosts();
+  // While the group changes to TLS, only the prepared policy has a certificate.
+  made.roster = [this, security = made.security || !made.prepared ? made.security : made.prepared->security](
+                    const mesh::hello& hello, const std::string& remote, const tls::certificate* shown) {
+    return roster_.refusal_of({hello, host_in(remote), shown, security ? &*security : nullptr});
+  };
   const std::lock_guard hold(mutex_);
   made.handshake_timeout = entry_.handshake_timeout;
   if (entry_.door.allowed && !entry_.door.allowed->empty())

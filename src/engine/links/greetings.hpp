@@ -8,6 +8,7 @@
 
 #include "engine/broadcasts/submissions.hpp"
 #include "engine/certificates/guard.hpp"
+#include "engine/links/roster.hpp"
 #include "engine/settings.hpp"
 #include "engine/strand.hpp"
 
@@ -19,11 +20,12 @@ namespace hauberk::engine {
 class greetings {
  public:
   greetings(const settings& settings, const strand& strand, const guard& guard,
-            const submissions& submissions)
+            const submissions& submissions, const roster& roster)
       : settings_(settings),
         strand_(strand),
         guard_(guard),
         submissions_(submissions),
+        roster_(roster),
         entry_(settings.entry) {}
 
   [[nodiscard]] link::settings make() const;
@@ -38,6 +40,7 @@ class greetings {
   const strand& strand_;
   const guard& guard_;
   const submissions& submissions_;
+  const roster& roster_;
   mutable std::mutex mutex_;
   entry_rules entry_;
 };

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "base/limits.hpp"
 #include "engine/calls/members.hpp"
 #include "link/greeting.hpp"
 
@@ -28,7 +29,10 @@ void visitors::welcome(const link_up& one) {
   if (all_.size() >= visitors_max)  // ids rise: the one that has been here longest
     strand_.transport->close(all_.begin()->first,
                              error(errc::closed, "too many hauberk commands ask this node: try again"));
-  all_.try_emplace(one.id, visitor{one.peer.peer.name + " at " + one.remote});
+  const protection_ptr now = guard_.current();
+  const applicant who{one.peer.peer, one.remote, one.peer.certificate ? &*one.peer.certificate : nullptr,
+                      now->security ? &*now->security : nullptr};
+  all_.try_emplace(one.id, visitor{one.peer.peer.name + " at " + one.remote, roster_.change_refusal_of(who)});
 }
 
 bool visitors::hear(net::connection_id id, const std::vector<wire::message>& batch) {
@@ -48,6 +52,7 @@ void visitors::hear(net::connection_id id, visitor& who, const wire::message& sa
   if (wanted->asks_links && wanted->options == wire::node_report_wanted)
     strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(report_.make())), 0}});
   if (wanted->asks_links) return tell_matrix(id);
+  if (!who.change_refusal.empty()) return answer(id, error(errc::refused, who.change_refusal));
   if (wanted->reloads) return load_files(id, who, wanted->is_trial);
   if (const auto read = read_wish(wanted->options); read && is_about_member(*read))
     return change_member(id, who, *read, wanted->is_trial);
@@ -75,6 +80,13 @@ void visitors::change_member(net::connection_id id, const visitor& who, const wi
                                                   "(--peer)"));
   if (is_trial)
     return answer(id, error(errc::bad_option, "a change of a member cannot be tried: leave out --dry-run"));
+  // It needs no quorum: the group may be waiting for that very node.
+  const std::string& name = wanted.front().second;
+  if (wanted == wish{{"member", name}, {"allow", "yes"}} && name.size() <= base::limits::name_bytes_max) {
+    roster_.invite(strand_.now, name);
+    const auto view = strand_.replica->current_view();
+    if (!view || view->find_ban(name) == nullptr) return answer(id, std::string());
+  }
   ask_group(id, [&](const replica::view& in) { return change_of_member(in, wanted); });
 }
 

@@ -1,6 +1,5 @@
 // Visitors: connections that make one request and are neither member nor peer. Mesh and replica do not
-// know of them. Anyone with a certificate of the group may ask for what a member may ask for. For the
-// strand only.
+// know of them. Each may look, but only one that the roster knows may change anything. For the strand only.
 #pragma once
 
 #include <functional>
@@ -12,6 +11,7 @@
 #include "engine/certificates/guard.hpp"
 #include "engine/founding.hpp"
 #include "engine/inbox.hpp"
+#include "engine/links/roster.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/status/security_facts.hpp"
 #include "engine/status/self_report.hpp"
@@ -27,7 +27,7 @@ class visitors {
   using fact_source = std::function<security_facts()>;
 
   visitors(const settings& settings, strand& strand, guard& guard, changes& changes, matrix& matrix,
-           const self_report& report, const founding& start, loader load, fact_source facts)
+           const self_report& report, const founding& start, roster& roster, loader load, fact_source facts)
       : settings_(settings),
         strand_(strand),
         guard_(guard),
@@ -35,6 +35,7 @@ class visitors {
         matrix_(matrix),
         report_(report),
         start_(start),
+        roster_(roster),
         load_(std::move(load)),
         facts_(std::move(facts)) {}
 
@@ -49,6 +50,7 @@ class visitors {
  private:
   struct visitor {
     std::string name;
+    std::string change_refusal;  // empty: it may change the group
     bool has_asked = false;
     mesh::visitor_request wanted{};
     int tries = 0;       // made again, since the policy was changed meanwhile
@@ -73,6 +75,7 @@ class visitors {
   matrix& matrix_;
   const self_report& report_;
   const founding& start_;
+  roster& roster_;
   const loader load_;
   const fact_source facts_;
   std::map<net::connection_id, visitor> all_;

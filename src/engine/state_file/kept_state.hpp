@@ -53,6 +53,11 @@ class kept_state {
   std::string exchange_configured(std::string policy) {
     return std::exchange(saved_.configured, std::move(policy));
   }
+  /// They are written with the next views. A node that is new to the group always brings one.
+  void keep_roster(std::string secret, std::vector<mesh::admitted_node> roster) {
+    saved_.secret = std::move(secret);
+    saved_.roster = std::move(roster);
+  }
   /// With what `by` knows of trust anchors. `recorded` tells when: from here, where that is awaited.
   void save_views(replica::persist what, const guard& by);
   /// The trust anchors alone, where they have changed.

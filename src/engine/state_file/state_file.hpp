@@ -17,6 +17,7 @@
 #include "base/ids.hpp"
 #include "base/log.hpp"
 #include "hauberk/result.hpp"
+#include "mesh/messages.hpp"
 #include "net/parent_only.hpp"
 #include "replica/view.hpp"
 
@@ -41,6 +42,8 @@ struct saved_state {
   bool had_restored_option = false;        ///< the process that wrote `known` ran with `pc.restored=yes`
   bool had_force_option = false;           ///< likewise, with `pc.bootstrap=force`
   std::string history_file{};  ///< of that process, relative to the folder of this file; empty = not said
+  std::string secret{};        ///< by which the others know this node; empty in older files
+  std::vector<mesh::admitted_node> roster{};  ///< by which it knows them, the newest last
   /// The application has passed or asked for its position in some run. If it starts without one, it has lost
   /// its state, and must not miss a message.
   bool keeps_position = false;

@@ -13,6 +13,8 @@ namespace hauberk::engine {
 namespace {
 
 constexpr std::size_t history_path_bytes_max = 1024;
+/// The roster gets the room in a slot that the views leave. Only the longest names could use that up.
+constexpr std::size_t roster_end_bytes = std::size_t{760} * 1024;
 
 constexpr std::string_view first_line = "hauberk state, version 4\n";
 constexpr std::string_view title = first_line.substr(0, first_line.size() - 2);
@@ -195,6 +197,13 @@ bool read_launch(fields& from, std::vector<replica::launch>& into) {
   return from.read(made.by) && from.read(made.behind);
 }
 
+bool read_admitted(fields& from, std::vector<mesh::admitted_node>& into) {
+  if (into.size() >= base::limits::roster_max) return false;
+  mesh::admitted_node& node = into.emplace_back();
+  return from.read(node.has_peers) && from.read(node.secret_digest) && from.read(node.key_digest) &&
+         from.read(node.host) && from.read(node.name);
+}
+
 struct draft {
   state_slot made;
   std::shared_ptr<replica::view> decided, pending;
@@ -228,6 +237,8 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "last_message") return from.read(what.last_message);
   if (key == "applied") return from.read(what.applied);
   if (key == "history_file") return from.read(what.history_file, history_path_bytes_max);
+  if (key == "secret") return from.read(what.secret);
+  if (key == "admitted") return read_admitted(from, what.roster);
   if (key == "anchor") return read_anchor(from, what.anchors);
   if (key == "dropped_anchor") return read_anchor(from, what.dropped);
   if (constexpr std::string_view of = "keepers.decided"; key.starts_with(of))
@@ -279,6 +290,12 @@ std::string state_text(const state_slot& from) {
     to.line("history_file", escaped(path));
   to.anchors("anchor", from.what.anchors);
   to.anchors("dropped_anchor", from.what.dropped);
+  if (!from.what.secret.empty()) to.line("secret", escaped(from.what.secret));
+  for (const mesh::admitted_node& node : from.what.roster) {
+    if (to.text.size() > roster_end_bytes) break;
+    to.line("admitted", fmt::format("{:d} {} {} {} {}", node.has_peers, escaped(node.secret_digest),
+                                    escaped(node.key_digest), escaped(node.host), escaped(node.name)));
+  }
   return to.text + "sha256=" + tls::sha256_hex(to.text) + "\n";
 }
 

@@ -48,6 +48,21 @@ std::vector<std::string> names_of(const X509* from) {
   return names;
 }
 
+std::string key_digest_of(const X509* from) {
+  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
+  unsigned size = 0;
+  return X509_pubkey_digest(from, EVP_sha256(), digest.data(), &size) == 1 ? hex(digest.data(), size) : "";
+}
+
+bool has_member_mark(const X509* from) {
+  const std::unique_ptr<ASN1_IA5STRING, freer<ASN1_IA5STRING_free>> comment(
+      static_cast<ASN1_IA5STRING*>(X509_get_ext_d2i(from, NID_netscape_comment, nullptr, nullptr)));
+  std::vector<std::string> texts;
+  if (comment != nullptr) add_name(texts, comment.get());
+  ERR_clear_error();
+  return !texts.empty() && texts.front() == member_mark;
+}
+
 /// Once for each certificate of a chain, as OpenSSL asks; 1 = go on.
 int judge_one(int good, X509_STORE_CTX* about, findings& found) {
   X509* at = X509_STORE_CTX_get_current_cert(about);
@@ -89,6 +104,8 @@ certificate describe(const X509* from) {
   made.fingerprint = fingerprint_of(from);
   made.not_before = seconds_of(X509_get0_notBefore(from));
   made.not_after = seconds_of(X509_get0_notAfter(from));
+  made.key_digest = key_digest_of(from);
+  made.has_member_mark = has_member_mark(from);
   return made;
 }
 

@@ -74,6 +74,8 @@ class group_report {
     if (is_durable())
       made += "commits are durable; the keepers are " +
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
+    if (const monitor::finding* open = openness())
+      made += open->title + ". " + open->detail + ' ' + open->advice + '\n';
     made += '\n' + aligned() + '\n';
     if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
     if (const auto tasks = monitor::tasks_of(all_); !tasks.empty())
@@ -103,6 +105,7 @@ class group_report {
          {"members", said_.members.size()},
          {"newest", newest_ == 0 ? json() : json(newest_)},
          {"durable", said_.report ? json(is_durable()) : json()},
+         {"open", openness() != nullptr},
          {"keepers", keeper_objects()},
          {"between_segments", line_objects()},
          {"absent_peers", absent_.addresses},
@@ -119,6 +122,11 @@ class group_report {
 
  private:
   [[nodiscard]] bool is_in_no_view() const { return reason_of(said_.last) != errc::ok; }
+  /// A mere notice, since it may be wanted.
+  [[nodiscard]] const monitor::finding* openness() const {
+    const auto found = std::ranges::find(all_.findings, "open_group", &monitor::finding::kind);
+    return found == all_.findings.end() ? nullptr : &*found;
+  }
   [[nodiscard]] bool is_durable() const { return said_.report && said_.report->is_durable; }
   [[nodiscard]] std::span<const wire::keeper_report> keepers() const {
     return said_.report ? std::span(said_.report->keepers) : std::span<const wire::keeper_report>();

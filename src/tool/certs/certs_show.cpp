@@ -99,6 +99,7 @@ void print(const shown_certificate& one, std::int64_t now) {
             << tls::date_words(is.not_after) << " (" << life_words(is.not_before, is.not_after, now)
             << ")\n  key          " << one.card.key << ", signed with " << one.card.signature
             << "\n  use          " << purpose_words(one.card) << '\n';
+  if (is.has_member_mark) std::cout << "  mark         a member's: its owner may join the group\n";
   if (one.revoked != 0) std::cout << "  REVOKED      " << tls::date_words(one.revoked) << '\n';
   if (!one.shares_serial.empty())
     std::cout << "  SHARES ITS SERIAL with " << base::join(one.shares_serial, ", ")

@@ -22,10 +22,12 @@ error unexpected(const wire::message& got) {
 }
 
 /// The peer's hello.
-result<mesh::hello> greet(const visitor& who, conversation& with) {
+result<mesh::hello> greet(const visitor& who, conversation& with, bool only_looks) {
+  mesh::hello mine = who.mine;
+  if (only_looks) mine.secret.clear();  // a monitor goes on asking at addresses that members have left
   with.set_patience(who.patience);
   if (auto done = with.secure(); !done) return done.error();
-  if (auto done = with.say(who.mine); !done) return done.error();
+  if (auto done = with.say(mine); !done) return done.error();
   const auto greeting = with.next_message();
   if (!greeting)
     return error(greeting.error().code,
@@ -80,7 +82,7 @@ result<answer> ask(const asking& with, const mesh::visitor_request& wish,
 result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_request& wish,
                         std::chrono::milliseconds patience) {
   conversation open(std::move(line), who.security, who.mine);
-  auto hello = greet(who, open);
+  auto hello = greet(who, open, wish.asks_links);
   if (!hello) return hello.error();
   if (auto done = open.say(wish); !done) return done.error();
   open.set_patience(patience);

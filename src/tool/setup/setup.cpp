@@ -124,6 +124,13 @@ result<void> note_if_missing(const ca_folder& authority, const node_in_folder& n
   return authority.note_issued(ca, node.card.is);
 }
 
+/// The key stays, so a running server needs nothing new.
+result<void> add_member_mark(const ca_folder& authority, const node_in_folder& node, std::int64_t now) {
+  const authority_files ca = authority.authority("ca");
+  const auto made = tls::renew_node({.keeps_key = true, .adds_member_mark = true}, ca.pair, node.files, now);
+  return made ? authority.note_issued(ca, *made) : made.error();
+}
+
 /// One that is there already stays, if the other servers would accept it.
 result<void> provide_certificate(const ca_folder& authority, const server& one, std::int64_t now) {
   const auto known = authority.nodes();
@@ -132,12 +139,16 @@ result<void> provide_certificate(const ca_folder& authority, const server& one, 
   if (old == known->end()) {
     const authority_files ca = authority.authority("ca");
     drop_lone_key(authority.pair(one.name));
-    const auto made = tls::make_node({.name = one.name}, ca.pair, authority.pair(one.name), now);
+    const auto made =
+        tls::make_node({.name = one.name, .has_member_mark = true}, ca.pair, authority.pair(one.name), now);
     return made ? authority.note_issued(ca, *made) : made.error();
   }
   const auto is_revoked = authority.is_revoked(*old);
   if (!is_revoked) return is_revoked.error();
-  if (!*is_revoked && old->card.is.not_after > now) return note_if_missing(authority, *old);
+  if (!*is_revoked && old->card.is.not_after > now) {
+    const result<void> noted = note_if_missing(authority, *old);
+    return noted && !old->card.is.has_member_mark ? add_member_mark(authority, *old, now) : noted;
+  }
   return error(
       errc::bad_certificate,
       fmt::format("the certificate of {0} {1}: to let it in again, run hauberk certs renew {0} --dir {2}",

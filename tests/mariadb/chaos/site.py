@@ -133,6 +133,11 @@ class Site(Cluster):
             for one in self.servers:
                 one.provider = older
 
+    def addresses(self) -> list[str]:
+        arbitrators = [f"{one.host}:4567" for one in self.members
+                       if isinstance(one, Arbitrator)]
+        return [*super().addresses(), *arbitrators]
+
     def note(self, text: str) -> None:
         """A line of the journal, with the clock of the servers' logs."""
         now = datetime.datetime.now().isoformat(" ", "milliseconds")

@@ -19,7 +19,8 @@ def count_copies(machines):
 def join_through_first(machines, *lines):
     """The third server hears of the second from the first alone, and takes its copy from it."""
     for machine, more in zip(machines, lines):
-        machine.configure(*more, "wsrep_sst_donor=db2" if machine.name == "db3" else "", peers="db1")
+        machine.configure(*more, "wsrep_sst_donor=db2" if machine.name == "db3" else "", peers="db1",
+                          options="gmcast.open=yes")
     with step("they form a cluster"):
         form_cluster(machines)
     machines[2].wait_for_line("takes a copy of the state from db2")
@@ -182,7 +183,8 @@ def sst_tls(site):
 
 def namesakes(site):
     """servers with one host name form a cluster, and each keeps its name"""
-    machines = [machine.configure() for machine in site.servers(4, host_name="mariadb")]
+    machines = [machine.configure(peers="db1,db2,db3,db4")
+                for machine in site.servers(4, host_name="mariadb")]
     first, second, third, fourth = machines
     with step("three form a cluster"):
         form_cluster(machines[:3])

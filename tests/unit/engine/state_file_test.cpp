@@ -66,6 +66,9 @@ class StateFile : public testing::Test {
                     {std::string(64, 'c'), std::string(64, 'd'), {}}};
     if (view % 2 == 0) made.dropped = {made.anchors[1]};
     made.name = "db = 1";
+    made.secret = std::string(64, 'e');
+    made.roster = {{"db = 2", std::string(64, 'f'), std::string(64, '0'), "", true},
+                   {"older", "", "", "fe80::1%eth0"}};
     return made;
   }
   static uuid id(std::uint8_t fill) {
@@ -444,6 +447,19 @@ TEST_F(StateFile, IsPrivateAndNeverGrows) {
   EXPECT_EQ(about.st_size, 2 * slot_bytes);
   for (std::uint64_t view = 1; view <= 100; ++view) ASSERT_TRUE(file->save(state(view)));
   EXPECT_EQ(std::filesystem::file_size(path()), std::uintmax_t{2 * slot_bytes});
+}
+
+TEST_F(StateFile, ShortensARosterForWhichTheViewsLeaveNoRoom) {
+  saved_state most = state(1);
+  most.known.decided = largest(8);
+  most.known.pending = largest(9);
+  const std::string name(base::limits::name_bytes_max, '\t');
+  most.roster.assign(base::limits::roster_max, {name, most.secret, most.secret, name});
+  ASSERT_TRUE(open()->save(most));
+  const auto again = open();
+  ASSERT_TRUE(again && again->found());
+  EXPECT_EQ(again->found()->known, most.known);
+  EXPECT_LT(again->found()->roster.size(), most.roster.size());
 }
 
 TEST_F(StateFile, TakesTheLargestViews) {

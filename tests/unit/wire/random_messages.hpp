@@ -376,7 +376,8 @@ class message_maker {
             text(999),
             flag() ? std::optional(flag()) : std::nullopt,
             flag(),
-            {text(999), flag()}};
+            {text(999), flag()},
+            flag()};
   }
   /// Without the characters that only names may have.
   std::string word() {
@@ -402,14 +403,23 @@ class message_maker {
         if (flag()) made.asks_past = {id(), small()};
         if (flag()) made.has = {random_.id(), number()};
         made.segment = segment();
+        made.secret = digest();
+        made.secret_digest = digest();
+        made.has_peers = flag();
         return made;
       }
       case 1:
         return mesh::welcome{};
       case 2:
-        return mesh::goodbye{small(), text(base::limits::reason_bytes_max)};
+        return mesh::goodbye{small(), text(base::limits::reason_bytes_max), {}, digest()};
       case 3:
-        return mesh::peers{list(100, [&] { return mesh::peer_address{id(), name(), address(), address()}; })};
+        return mesh::peers{list(100,
+                                [&] {
+                                  return mesh::peer_address{id(), name(), address(), address()};
+                                }),
+                           list(100, [&] {
+                             return mesh::admitted_node{name(), digest(), digest(), name(), flag(), flag()};
+                           })};
       case 4:
         return mesh::visitor_request{text(20'000), flag(), flag(), flag()};
       case 5:

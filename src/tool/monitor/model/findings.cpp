@@ -28,6 +28,7 @@ class examination {
     check_keepers();
     check_flow();
     check_links();
+    check_admission();
     check_certificates();
     check_versions();
     std::ranges::stable_sort(findings_, {}, &finding::level);
@@ -374,8 +375,18 @@ class examination {
     if (plaintext > 0)
       add(encrypted > 0 ? severity::warning : severity::notice, "plaintext", "",
           encrypted > 0 ? "Only some links are encrypted" : "The links are not encrypted",
-          "Anybody on the network can read the group's data, and join the group.",
+          "Anybody on the network can read the group's data, and pose as a member.",
           "Give every member a certificate, and run `hauberk rotate socket.ssl=yes`.");
+  }
+
+  void check_admission() {
+    const std::string open = names_where(
+        [](const member_status& member) { return member.numbers() != nullptr && member.numbers()->is_open; });
+    if (open.empty()) return;
+    add(severity::notice, "open_group", "", "The group is open",
+        "Any node that passes the other checks is admitted by " + open + ", and gets all data.",
+        fmt::format("List the members in `{}`, and leave `gmcast.open` off.",
+                    is_mariadb_ ? "wsrep_cluster_address" : "gmcast.peers"));
   }
 
   void check_end(const char* kind, const std::string& subject, const std::string& whose, std::int64_t ends,
