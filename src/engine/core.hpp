@@ -267,8 +267,8 @@ class core final : private net::handler {
   visitors visitors_;
 
   std::vector<ram_disk_use> ram_disks_;  // they matter while the group is durable
-  bool is_history_alone_in_ram_ = false;
-  replica::view_ptr named_;  // whose members the mesh knows by name
+  std::string obstacle_to_keeping_;      // empty at an observer
+  replica::view_ptr named_;              // whose members the mesh knows by name
   std::function<application_progress()> ask_progress_;
   bool is_leaving_ = false;  // the application wants it, and the replica has not heard yet
   bool is_ended_ = false;    // the farewell was delivered

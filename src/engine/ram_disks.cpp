@@ -81,9 +81,19 @@ std::vector<ram_disk_use> find_ram_disks(const durable_places& places) {
   return found;
 }
 
-bool is_history_alone_in_ram(const durable_places& places) {
-  return !find_ram_disks({places.history_file, {}, {}}).empty() &&
-         find_ram_disks({{}, places.state_dir, {}}).empty();
+std::string obstacle_to_keeping(const durable_places& places) {
+  const std::string or_in_memory =
+      ". Or set pc.durable=no at all nodes, for a group that can lose commits when nodes crash together";
+  if (places.state_dir.empty())
+    return "option node.state_dir is missing: set it to a directory in which this node keeps its commits" +
+           or_in_memory;
+  if (places.history_file.empty())
+    return "option gcache.dir is empty, but durable commits need a history file: remove that option" +
+           or_in_memory;
+  // After a power cut this node would know its group, and lack the commits that it has promised to keep.
+  const auto history = find_ram_disks({places.history_file, {}, {}});
+  if (history.empty() || !find_ram_disks({{}, places.state_dir, {}}).empty()) return {};
+  return history.front().what + ", which a power cut empties: " + history.front().remedy + or_in_memory;
 }
 
 }  // namespace hauberk::engine

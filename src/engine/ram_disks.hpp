@@ -22,9 +22,9 @@ struct ram_disk_use {
 /// It looks at the disks, so it is not for the strand.
 [[nodiscard]] std::vector<ram_disk_use> find_ram_disks(const durable_places& places);
 
-/// The history file is on a RAM disk, and the state folder is not. After a power cut the node would know its
-/// group, and lack the commits that it has promised to keep.
-[[nodiscard]] bool is_history_alone_in_ram(const durable_places& places);
+/// Why a node with these places cannot keep durable commits, and both ways out; empty if it can. Not for the
+/// strand.
+[[nodiscard]] std::string obstacle_to_keeping(const durable_places& places);
 
 /// The RAM disk behind a block device, such as "zram0"; empty if none is known. `device` is its folder in
 /// sysfs.

@@ -123,7 +123,7 @@ result<void> core::start() {
   if (auto opened = kept_.open(); !opened) return opened;
   const durable_places places{settings_.history_file, settings_.state_dir, {settings_.data_folder}};
   ram_disks_ = find_ram_disks(places);
-  is_history_alone_in_ram_ = is_history_alone_in_ram(places);
+  if (settings_.weight > 0 || settings_.bootstraps()) obstacle_to_keeping_ = obstacle_to_keeping(places);
   if (const std::string known = kept_.saved().known.policy().text;
       settings_.follows_durability && !known.empty())
     settings_.common.is_durable = replica::wants_durability(known);

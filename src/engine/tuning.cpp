@@ -34,18 +34,7 @@ replica::settings core::replication() const {
 }
 
 std::string core::obstacle_to_durability() const {
-  const bool is_keeper = settings_.weight > 0 || settings_.bootstraps();
-  const std::string or_in_memory =
-      ". Or set pc.durable=no at all nodes, for a group that can lose commits when nodes crash together";
-  if (is_keeper && settings_.state_dir.empty())
-    return "option node.state_dir is missing: set it to a directory in which this node keeps its commits" +
-           or_in_memory;
-  if (is_keeper && settings_.history_file.empty())
-    return "option gcache.dir is empty, but durable commits need a history file: remove that option" +
-           or_in_memory;
-  if (is_keeper && is_history_alone_in_ram_)
-    return ram_disks_.front().what + ", which a power cut empties: " + ram_disks_.front().remedy +
-           or_in_memory;
+  if (!obstacle_to_keeping_.empty()) return obstacle_to_keeping_;
   if (ignores_split_brain_)
     return "pc.durable=yes is not allowed with pc.ignore_sb=yes, by which both halves of a group can commit";
   return {};
@@ -54,7 +43,7 @@ std::string core::obstacle_to_durability() const {
 // An arbitrator opens its file only in a durable group.
 bool core::can_keep_commits() const {
   const bool has_file = past_.own.is_open() || settings_.arbitrator || settings_.weight == 0;
-  return has_file && !settings_.state_dir.empty() && !is_history_alone_in_ram_ && !ignores_split_brain_;
+  return has_file && obstacle_to_keeping_.empty() && !ignores_split_brain_;
 }
 
 void core::set_isolated(bool wanted) {

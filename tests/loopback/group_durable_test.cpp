@@ -163,14 +163,12 @@ TEST_F(GroupDurable, AMemberThatIsLeftAloneGoesOnWithOneThatReturns) {
   expect_messages("db3", write("db1", 1));
 }
 
-TEST_F(GroupDurable, MembersThatLeaveShrinkTheKeepersAndTheLastBeginsAgain) {
-  form({"db1", "db2", "db3"});
-  ASSERT_TRUE(has_keepers(3));
-  for (const auto& [name, left] : {std::pair{"db3", 3U}, {"db1", 1U}}) {
-    ASSERT_TRUE(at(name)->leave());
-    nodes_.erase(name);
-    EXPECT_TRUE(has_keepers(left)) << name;
-  }
+TEST_F(GroupDurable, TheLastOfTwoIsTheOnlyKeeperAndBeginsAgain) {
+  form({"db1", "db2"});
+  ASSERT_TRUE(has_keepers(2));
+  ASSERT_TRUE(at("db1")->leave());
+  nodes_.erase("db1");
+  ASSERT_TRUE(has_keepers(1));
   const std::vector<seen_message> all = write("db2", 10);
   const recovered_position had{at("db2").log().views().back().history, all.back().position};
   ASSERT_TRUE(at("db2")->leave());

@@ -61,7 +61,7 @@ TEST_F(GroupExpect, OneNodeWithAHistoryPreventsANewGroup) {
 }
 
 TEST_F(GroupExpect, TheErrorOfAJoinNamesWhoIsMissing) {
-  const auto failed = join(options("a", "pc.bootstrap_expect=A,b; pc.wait_prim_timeout=PT9S"));
+  const auto failed = join(options("a", "pc.durable=no; pc.bootstrap_expect=A,b; pc.wait_prim_timeout=PT9S"));
   EXPECT_THAT(failed.error().text,
               testing::HasSubstr("begins at A (pc.bootstrap_expect), and no node of that name"));
 }

@@ -106,6 +106,8 @@ class Cluster:
         """All that run are synced, and in one group."""
         running = self.running()
         for one in running: one.wait_synced(len(running), patience)
+        # A server that has just joined counts for durable commits a moment later.
+        for one in running: wait(f"{one.name} has its keepers", lambda: one.status().get("hauberk_durable") != "CHANGING", patience)
 
     def check_equal(self):
         """All that run have the same tables with the same rows, and the same routines and accounts."""

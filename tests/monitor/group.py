@@ -104,7 +104,7 @@ class GroupTest(unittest.TestCase):
             quoted = name.replace("\\", "\\\\").replace('"', '\\"')
             files = f"socket.ssl_cert={name}.pem\nsocket.ssl_key={name}-key.pem\nsocket.ssl_ca=ca.pem"
             (self.folder / f"{i}.cnf").write_text(
-                f'group.name=ledger\nnode.name="{quoted}"\nnode.state_dir=state{i}\n'
+                f'group.name=ledger\npc.durable=no\nnode.name="{quoted}"\nnode.state_dir=state{i}\n'
                 f"gmcast.listen_addr={self.addresses[i]}\ngmcast.peers={','.join(self.addresses[:2])}\n"
                 f"{files if encrypted else 'socket.ssl=no'}\n{more}\n")
 

@@ -39,7 +39,7 @@ class RamDisk : public RunningGroup {
 };
 
 TEST_F(RamDisk, IsNamedBeforeAndAtTheStartOfADurableNode) {
-  more_ = "node.state_dir=" + ram_ + "\n";
+  more_ = "pc.durable=yes\nnode.state_dir=" + ram_ + "\n";
   write_config(0);
   const std::string before = doctor();
   start_first();
@@ -54,7 +54,7 @@ TEST_F(RamDisk, IsNamedBeforeAndAtTheStartOfADurableNode) {
 }
 
 TEST_F(RamDisk, IsNamedOnceTheGroupIsSwitchedToDurable) {
-  more_ = "pc.durable=no\nnode.state_dir=" + ram_ + "\n";
+  more_ = "node.state_dir=" + ram_ + "\n";
   start_first();
   EXPECT_THAT(nodes_[0]->err() + doctor(), Not(HasSubstr("RAM disk")));
   ASSERT_EQ(rotate(0, {"pc.durable=yes"}).code, 0);
@@ -64,7 +64,7 @@ TEST_F(RamDisk, IsNamedOnceTheGroupIsSwitchedToDurable) {
 }
 
 TEST_F(RamDisk, IsRefusedForTheHistoryFileAlone) {
-  more_ = "gcache.dir=" + ram_ + "\n";
+  more_ = "pc.durable=yes\ngcache.dir=" + ram_ + "\n";
   write_config(0);
   for (const char* command : {"node", "arbitrator"}) {
     const auto started = tool({command, "--config", config(0)});
@@ -74,7 +74,7 @@ TEST_F(RamDisk, IsRefusedForTheHistoryFileAlone) {
 }
 
 TEST_F(RamDisk, KeepsAGroupInMemoryFromBecomingDurable) {
-  more_ = "pc.durable=no\ngcache.dir=" + ram_ + "\n";
+  more_ = "gcache.dir=" + ram_ + "\n";
   start_first();
   const auto switched = rotate(0, {"pc.durable=yes"});
   EXPECT_NE(switched.code, 0);

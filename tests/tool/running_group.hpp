@@ -73,10 +73,11 @@ class RunningGroup : public testing::Test {
   static std::string name(std::size_t i) { return "n" + std::to_string(i + 1); }
   [[nodiscard]] std::string address(std::size_t i) const { return "127.0.0.1:" + std::to_string(ports_[i]); }
   [[nodiscard]] std::string config(std::size_t i) const { return dir_ / (name(i) + ".cnf"); }
-  /// With `more_`, one option a line.
+  /// In memory, unless `more_` says otherwise. That has one option a line.
   void write_config(std::size_t i) const {
-    std::ofstream(config(i)) << "group.name=g\nnode.name=" << name(i) << "\ngmcast.listen_addr=" << address(i)
-                             << "\ngmcast.peers=" << address(0) << ',' << address(1) << ',' << address(2)
+    std::ofstream(config(i)) << "group.name=g\npc.durable=no\nnode.name=" << name(i)
+                             << "\ngmcast.listen_addr=" << address(i) << "\ngmcast.peers=" << address(0)
+                             << ',' << address(1) << ',' << address(2)
                              << "\nsocket.ssl_cert=" << files_[i].cert << "\nsocket.ssl_key=" << files_[i].key
                              << "\nsocket.ssl_ca=" << files_[i].ca << "\nnode.state_dir=" << dir_ / name(i)
                              << '\n'

@@ -166,6 +166,7 @@ TEST_F(ClusterSetup, MakesANewClusterDurableAndLeavesAnOldOneAsItIs) {
     EXPECT_EQ(lines.find("\ninnodb_flush_log_at_trx_commit=2\n") != std::string::npos, is_durable);
     EXPECT_EQ(content_of(path("arb/arbitrator.cnf")).find("\npc.durable = yes\n") != std::string::npos,
               is_durable);
+    EXPECT_EQ(lines.find(";pc.durable=no\"\n") == std::string::npos, is_durable);
     return is_durable;
   };
   EXPECT_TRUE(is_durable_after({}));
@@ -195,7 +196,7 @@ TEST_F(ClusterSetup, DoctorAcceptsCommitsWithoutASyncOnlyIfTheyAreDurable) {
   EXPECT_EQ(doctor_says("log_bin\nsync_binlog=1"), "warning:innodb_flush_log_at_trx_commit ");
   EXPECT_THAT(doctor_text(), HasSubstr("the binary log can lack"));
   const std::string file = path("db1/90-hauberk.cnf"), text = content_of(file);
-  std::ofstream(file) << std::regex_replace(text, std::regex(";pc.durable=yes"), "");
+  std::ofstream(file) << std::regex_replace(text, std::regex("pc.durable=yes"), "pc.durable=no");
   EXPECT_EQ(doctor_says(""), "warning:innodb_flush_log_at_trx_commit ");
 }
 

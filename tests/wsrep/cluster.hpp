@@ -80,6 +80,11 @@ class ClusterTest : public testing::Test {
       ASSERT_TRUE(
           eventually([&] { return at(0).stat("cluster_weight") == static_cast<std::int64_t>(count); }));
     }
+    ASSERT_TRUE(eventually([&] {
+      auto now = at(0).stats();
+      const bool have_all_files = now["hauberk_keepers_present"] == std::to_string(count);
+      return now["hauberk_durable"] == "OFF" || (now["hauberk_durable"] == "ON" && have_all_files);
+    }));
     for (auto& one : all_) ASSERT_TRUE(one->wait_view(abi::primary, static_cast<int>(count))) << one->name;
   }
   played_server& at(std::size_t which) { return *all_.at(which); }

@@ -8,6 +8,7 @@
 #include <stdexcept>
 #include <string_view>
 
+#include "api/options/values.hpp"
 #include "engine/state_file/state_file.hpp"
 #include "history/keeper.hpp"
 #include "history/ring.hpp"
@@ -194,8 +195,12 @@ int run_position(const position_request& what) {
       {.wants = startup::intent::force, .is_apart = !is_in_state_dir, .before = *before, .state = *state},
       server);
   if (!found) return words.said(bad_material, found.error().text);
+  const config::values& values = options->inside();
+  const bool is_durable = values.follows_durability && !before->known.is_empty()
+                              ? replica::wants_durability(before->known.policy().text)
+                              : values.is_durable;
   const bool knows_era = found->era != 0 || found->is_short_of_file || found->is_unrelated ||
-                         (!found->is_damaged && *options->get("pc.durable") != "yes");
+                         (!found->is_damaged && !is_durable);
   if (what.json)
     std::cout << nlohmann::ordered_json{{"era", found->era},
                                         {"history", to_string(found->at.history)},

@@ -14,7 +14,7 @@ namespace hauberk::tool {
   std::vector<tls::finding> found;
   for (const engine::ram_disk_use& one : engine::find_ram_disks(places))
     found.push_back({tls::grade::warning, "disk", "", one.what,
-                     one.remedy + ", or a power cut can lose acknowledged commits despite pc.durable=yes"});
+                     one.remedy + ", or a power cut can lose acknowledged commits"});
   return found;
 }
 

@@ -419,7 +419,12 @@ int run_doctor(const doctor_request& what) {
              "this server encrypts its tables, so it does not start without a key for its history file"});
   examine_account(values, what.config_file, server, all);
   const running_node node = ask_running_node(*options, may_be_renamed(*options));
-  examine_durable_files(places_of(values, server), values.is_durable || by.common.is_durable, node, all);
+  const engine::durable_places places = places_of(values, server);
+  if (const std::string why = engine::obstacle_to_keeping(places);
+      by.common.is_durable && values.weight > 0 && !why.empty())
+    all.add(report::here, {grade::bad, "pc.durable", "files on a disk", "none that keep commits", why,
+                           "this node does not start"});
+  examine_durable_files(places, by.common.is_durable, node, all);
   examine_running(*options, node, server, all);
   const bool is_running = node.is == running_node::state::answered;
   if (is_running) all.note_answer();

@@ -131,7 +131,13 @@ void visiting::greet() {
 }
 
 void visiting::judge(const wire::message& answer) {
-  if (const auto* refused = std::get_if<mesh::goodbye>(&answer))
+  const auto* const refused = std::get_if<mesh::goodbye>(&answer);
+  const std::string group = refused == nullptr ? "" : refused->policy.text;
+  const std::string& own = who_.mine.policy_text;
+  if (who_.follows_durability && group != own && engine::with_durability(own, group) == group)
+    return add(grade::good, "acceptance", {},
+               "the peer accepts this node, which takes over the group's pc.durable");
+  if (refused != nullptr)
     return add_bad("acceptance", "a hello: that this node may be a member", "this node was ",
                    "refused: " + link::printable(refused->text),
                    "correct that at one of the two ('here' is this node, 'there' the peer)");
@@ -267,6 +273,7 @@ visitor visitor_of(const config& options, own_policy by, std::int64_t now) {
   visitor made;
   made.security = std::move(by.security);
   made.now = now;
+  made.follows_durability = values.follows_durability;
   made.dial_patience = std::chrono::duration_cast<std::chrono::milliseconds>(values.sockets.dial_timeout);
   made.patience = std::chrono::duration_cast<std::chrono::milliseconds>(values.handshake_timeout);
   made.mine.protocol_min = engine::protocol_min;
@@ -277,6 +284,7 @@ visitor visitor_of(const config& options, own_policy by, std::int64_t now) {
   made.mine.address = values.address;
   made.mine.policy_text = std::move(by.text);
   made.mine.policy_digest = tls::sha256_hex(made.mine.policy_text);
+  made.mine.secret = std::move(by.secret);
   made.mine.permits_plaintext = !made.security;
   return made;
 }

@@ -23,6 +23,7 @@ struct visitor {
   std::chrono::milliseconds dial_patience{3000}, patience{5000};
   std::int64_t now = 0;          ///< seconds since 1970
   bool may_meet_itself = false;  ///< the peer may be this very node, which runs: nothing is wrong with that
+  bool follows_durability = false;  ///< see `engine::node_options`
   /// For a peer that has our name: whether that process runs at this machine, as this node. Nothing = not
   /// known.
   std::function<std::optional<bool>(const uuid& process)> runs_here;

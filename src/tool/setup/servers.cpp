@@ -198,7 +198,7 @@ group.name = my_wsrep_cluster
       fmt::arg("name", one.name), fmt::arg("state", arbitrator_folder),
       fmt::arg("history_key",
                chosen.encrypts_history ? "gcache.encryption_key_file = " + history_key_of(one) + "\n" : ""),
-      fmt::arg("durable", chosen.is_durable ? durable_lines : ""),
+      fmt::arg("durable", chosen.is_durable ? durable_lines : "pc.durable = no\n"),
       fmt::arg("folder", of_arbitrator.certificates), fmt::arg("hosts", base::join(all, ",", host_of)),
       fmt::arg("address", one.address.empty() ? "" : "node.address = " + host_of(one) + "\n"));
 }
@@ -275,7 +275,8 @@ wsrep_sst_receive_address=127.0.0.1:4444
 sockopt=bind=127.0.0.1
 {script_tls})",
       fmt::arg("script_tls", chosen.disables_script_tls ? script_tls_lines : ""), fmt::arg("name", one.name),
-      fmt::arg("provider", provider_file), fmt::arg("durable", is_durable ? ";pc.durable=yes" : ""),
+      fmt::arg("provider", provider_file),
+      fmt::arg("durable", is_durable ? ";pc.durable=yes" : ";pc.durable=no"),
       fmt::arg("history_key",
                chosen.encrypts_history ? ";gcache.encryption_key_file=" + history_key_of(one) : ""),
       fmt::arg("strict", chosen.is_strict ? strict_lines : ""),

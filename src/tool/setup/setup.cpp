@@ -245,9 +245,8 @@ result<void> set_up(const setup_request& what) {
     if (auto good = write_folder(folder / one.name, authority, one, *all, chosen); !good) return good;
   say_what_follows(folder, *all, is_new);
   if (!chosen.is_durable && !what.is_durable)
-    std::cout
-        << "\nThese folders are for a cluster without pc.durable. If you have switched it on, repeat the "
-           "command with --durable yes.\n";
+    std::cout << "\nThese folders are for a cluster with pc.durable=no. If yours is durable, repeat the "
+                 "command with --durable yes.\n";
   if (chosen.is_strict && !what.is_strict)
     std::cout << "\nThese folders set wsrep_sync_wait=1 and innodb_snapshot_isolation=ON, as the last ones "
                  "did. For "

@@ -56,14 +56,14 @@ void advise_on_security(const server& to, const group& in) {
     to.log(
         is_closed ? log_level::info : log_level::warning,
         std::string("the links of this group are not encrypted, and anybody ") +
-            (is_closed ? "on this machine" : "who reaches its port") +
-            " can join. To change "
+            (is_closed ? "on this machine" : "on the network") +
+            " can pose as a member. To change "
             "that while it runs: SET GLOBAL wsrep_provider_options='socket.ssl_cert=FILE;socket.ssl_key=FILE;"
             "socket.ssl_ca=FILE' at each server, then 'socket.ssl=yes' at one. Then add the three files to "
             "wsrep_provider_options in each configuration");
   } else if (option_of(in, "socket.ssl_identity") == "ca" && !is_given("socket.ssl_identity")) {
     to.log(log_level::info,
-           "any certificate that this group trusts may join under any name (socket.ssl_identity=ca). Better: "
+           "a server that this group admits may join under any name (socket.ssl_identity=ca). Better: "
            "give each server a certificate for its wsrep_node_name, then SET GLOBAL "
            "wsrep_provider_options='socket.ssl_identity=name' at one, and add that to each configuration");
   }

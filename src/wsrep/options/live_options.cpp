@@ -69,7 +69,7 @@ constexpr const char* key_file_key = "gcache.encryption_key_file";
 /// A server that connects again starts from its configuration. That must not take these back in silence.
 constexpr auto lasting_keys = std::to_array<std::string_view>(
     {key_file_key, "socket.ssl_cert", "socket.ssl_key", "socket.ssl_ca", "socket.ssl_crl", "socket.ssl_watch",
-     "gmcast.allowed", "handshake.timeout", "handshake.pending_max", "gcs.read_lease"});
+     "gmcast.allowed", "gmcast.open", "handshake.timeout", "handshake.pending_max", "gcs.read_lease"});
 
 /// The provider sets these by itself for some starts, so they differ after a server has connected again.
 constexpr auto keys_of_one_start = std::to_array<std::string_view>(

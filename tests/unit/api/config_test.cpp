@@ -148,7 +148,7 @@ TEST(Config, Addresses) {
 
   in = parsed(std::string(plain) + "gmcast.listen_addr=*; base_port=99; gmcast.peers=ssl://a,[fe80::1]")
            .inside();
-  EXPECT_THAT(in.listen, ElementsAre("0.0.0.0:99"));
+  EXPECT_THAT(in.listen, ElementsAre("[::]:99"));
   EXPECT_THAT(in.peers, ElementsAre("a:99", "[fe80::1]:99"));
   EXPECT_EQ(in.address, ":99");
 
@@ -394,7 +394,7 @@ TEST(Config, Compression) {
   for (const auto& one : cases) {
     const auto in =
         parsed(std::string(plain) + "socket.compression_min=1K; socket.ssl_compression=" + one.text).inside();
-    EXPECT_EQ(in.compression, (wire::compression{one.how, one.level, 1024})) << one.text;
+    EXPECT_EQ(in.compression, (wire::compression{one.how, one.level, 1024, true})) << one.text;
   }
   for (const char* bad : {"zlib", "zstd:0", "zstd:20", "zstd:", "lz4:1", ""})
     EXPECT_THAT(refusal(std::string(plain) + "socket.ssl_compression=" + bad), HasSubstr("zstd:19")) << bad;

@@ -316,9 +316,26 @@ class examination {
           "Three voting members survive any one failure. The third may be an arbitrator.");
   }
 
+  /// Those that have left in order, and were neither evicted nor have come back.
+  static std::string stopped_members(const wire::node_report& report) {
+    std::set<std::string> names;
+    for (const wire::membership_change& change : report.changes) {
+      if (change.kind == wire::change_kind::left)
+        names.insert(change.member);
+      else
+        names.erase(change.member);
+    }
+    return base::join(names, ", ");
+  }
+
   void check_keepers() {
     const wire::node_report* report = now_.best_report();
     if (report == nullptr) return;
+    if (const std::string gone = stopped_members(*report); report->keepers.size() == 1 && !gone.empty())
+      add_outage(
+          severity::warning, "one_keeper", "", "Commits are stored on one disk only",
+          fmt::format("{} goes on alone, since these were stopped: {}.", report->keepers.front().name, gone),
+          "Start them again. If one is gone for good, evict it.");
     for (const wire::keeper_report& keeper : report->keepers) {
       if (keeper.is_present) continue;
       const member_status* member = now_.find(keeper.name);
