@@ -14,7 +14,6 @@ x-server: &server
     - --wsrep-cluster-address=gcomm://db1,db2,db3
     - "--wsrep-provider-options=\
       pc.bootstrap_expect=db1,db2,db3;\
-      pc.durable=yes;\
       node.health_addr=*:9200;\
       socket.ssl_identity=name;\
       socket.ssl_cert=/etc/mysql/hauberk/server.pem;\
@@ -23,7 +22,7 @@ x-server: &server
     - --wsrep-sst-receive-address=127.0.0.1:4444
     - --binlog-format=ROW
     - --innodb-autoinc-lock-mode=2
-    - --innodb-flush-log-at-trx-commit=2  # safe only with pc.durable=yes
+    - --innodb-flush-log-at-trx-commit=2  # not safe with pc.durable=no
   environment:
     MARIADB_ROOT_PASSWORD: ${MARIADB_ROOT_PASSWORD:?write a password into the file .env}
   depends_on:

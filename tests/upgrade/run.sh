@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Three nodes under load go from a released commit to this one and back, one node after the other: no message is lost
 # or doubled, no view is missing, none is ever without a quorum, and all digests are equal. If that commit has
-# durable groups, one of these does the same, and so does a service.
+# durable groups, one of these does the same, and so do a service and a group that becomes durable on the way.
 #   HAUBERK=build/release/bin/hauberk tests/upgrade/run.sh [COMMIT…]      default: all of tests/upgrade/released
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -21,8 +21,8 @@ commits=("$@")
 for commit in "${commits[@]}"; do
   built=$(tests/upgrade/older.sh "$commit")
   older=$built/bin/hauberk
-  kinds=("")
-  [[ $("$older" options) != *pc.durable* ]] || kinds+=(pc.durable=yes)
+  kinds=(pc.durable=no)
+  [[ $("$older" options) != *pc.durable* ]] || kinds+=(pc.durable=yes "")
   for options in "${kinds[@]}"; do
     echo "upgrade: from $commit${options:+, with $options}"
     python3 -B tests/upgrade/upgrade.py "$older" "$(protocol_of "$commit")" "$hauberk" "$(protocol_of)" \

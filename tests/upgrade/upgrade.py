@@ -13,6 +13,7 @@ class Node:
     def __init__(self, number, program, is_first=False):
         self.name, self.program, self.read, self.rest = names[number], program, 0, b""
         self.views, self.messages, self.tickets, self.digest = [], [], {}, None
+        self.policies = {}  # by position
         self.out, self.log = (f"{work}/{len(started)}.{kind}" for kind in ("out", "log"))
         # Some values that are not the defaults: what is new in a version must not make neighbours differ in them. But
         # for evs.suspect_timeout: version 1 let nodes differ in it, which no lease survives, and 2 refuses.
@@ -39,6 +40,7 @@ class Node:
             if event["event"] == "view": self.views.append(event)
             elif event["event"] == "message": self.messages.append((event["position"], event["sender"], event["text"]))
             elif event["event"] == "outcome": self.tickets[event["ticket"]] = event["result"]
+            elif event["event"] == "policy": self.policies[event["position"]] = event
             elif event["event"] == "digest": self.digest = event["sha256"]
         return self
 
@@ -107,7 +109,8 @@ def check():
     for one in started: check_stay(one, stream, views)
     sent = sum(len(one.tickets) for one in started)
     demand(f"{sent} broadcasts are {len(stream)} messages", sent == len(stream) > 0)
-    demand("there is no gap between the views", sorted(views) == list(range(min(views), max(views) + 1)))
+    steps = {position for one in started for position in one.policies}  # each takes the number of a view
+    demand("there is no gap between the views", len(views) + len(steps) == max(views) - min(views) + 1)
     print(f"upgrade: {len(started)} stays of three nodes had the same {sent} messages and {len(views)} views")
 
 
@@ -121,6 +124,10 @@ try:
     group = [Node(number, before, number == 0) for number in range(3)]
     wait("three of the older version are a group", lambda: all([one.is_in_whole_group() for one in group]))
     up = [replace(number, now) for number in (0, 1, 2)]
+    if not more_options:
+        demand("the policy stays while an older member is there", not any(one.policies for one in started[:3]))
+        wait("the group becomes durable", lambda: any(
+            step["step"] == "activated" and "pc.durable=yes" in step["text"] for step in group[0].look().policies.values()))
     down = [replace(number, before) for number in (2, 1, 0)]
     demand(f"the newer protocol is spoken while all have it, and only then: {up + down}",
            up[0] == up[1] == down[0] == down[1] == int(protocol_before)

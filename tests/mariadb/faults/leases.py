@@ -62,7 +62,7 @@ def await_lease(server, is_held=True):
 
 
 @fault("read-leases", "a server that reads takes a lease, and one with a health check does not; no read is"
-       " stale; commits go on within 500 ms of a holder's freeze or death", options="pc.durable=yes")
+       " stale; commits go on within 500 ms of a holder's freeze or death", options="gcs.read_lease=auto")
 def read_leases(cluster, given):
     first, second, third = cluster.servers
     with load(cluster, first) as rows:

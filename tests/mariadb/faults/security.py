@@ -188,34 +188,32 @@ def revoke(cluster, _):
         demand(f"doctor is content:\n{(said := run(check))}", is_in_force(said))
 
 
-@fault("ram-disk", "the log and doctor name a history file and tables on a RAM disk once the cluster is durable, and not before")
+@fault("ram-disk", "a server does not start with only its history file on a RAM disk; the log and doctor name tables there")
 def ram_disk(cluster, _):
-    first, second, third = cluster.servers
+    _, second, third = cluster.servers
     ram = pathlib.Path(tempfile.mkdtemp(prefix="hauberk-", dir="/dev/shm"))
-    expected = {second: f"the history file {ram}/hauberk.galera.cache is on a RAM disk", third: f"the data folder {ram}/data"}
     try:
-        with step("one has its history file there, and one only its tables"):
+        with step("one has its history file there"):
             cluster.give(ram)
             second.stop()
             second.options = f"gcache.dir={ram}"
             second.restart()
+            second.wait_end()
+            words = f"the history file {ram}/hauberk.galera.cache is on a RAM disk"
+            demand("it says why it ends", any("[ERROR]" in line for line in lines_with(second, words)))
+            demand(f"so does doctor:\n{(said := doctor(cluster, second))}", "this node does not start" in said)
+            second.options = ""
+            second.restart()
             cluster.wait_synced()
+        with step("one has its tables there"):
             third.stop()
             subprocess.run(["cp", "-a", third.folder / "data", ram], check=True)
             third.config = f"datadir={ram}/data\nwsrep_data_home_dir={third.folder}/data"
             third.restart()
             cluster.wait_synced()
-            for one in expected: demand(f"{one.name} has no warning", "RAM disk" not in one.log() + doctor(cluster, one))
-        with step("both warn when the cluster becomes durable"):
-            set_options(first, "pc.durable=yes")
-            for one, words in expected.items():
-                wait(f"{one.name} warns", lambda: any("[Warning]" in line for line in lines_with(one, words)))
-                demand(f"so does doctor:\n{(said := doctor(cluster, one))}", f"warning  disk: {words}" in said)
-        with step("and at the next start"):
-            second.stop()
-            second.restart()
-            cluster.wait_synced()
-            demand("it warns once more", len(lines_with(second, expected[second])) == 2)
+            words = f"the data folder {ram}/data"
+            demand("it warns", any("[Warning]" in line for line in lines_with(third, words)))
+            demand(f"so does doctor:\n{(said := doctor(cluster, third))}", f"warning  disk: {words}" in said)
     finally:
         for one in cluster.running(): one.kill()
         shutil.rmtree(ram)
