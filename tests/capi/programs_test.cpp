@@ -38,7 +38,8 @@ TEST_F(CPrograms, TheCountersKeepTheirSumThroughAKillAndAStop) {
   for (const char* counter : {COUNTER_C, COUNTER_CPP}) {
     const temp_dir folder;
     const std::string text =
-        identity_of("db1") + "; gmcast.listen_addr=127.0.0.1:0; node.state_dir=" + (folder / "");
+        identity_of("db1") +
+        "; gmcast.listen_addr=127.0.0.1:0; pc.durable=yes; node.state_dir=" + (folder / "");
     {
       process killed({counter, text + "; pc.bootstrap=yes"});
       killed.write("5\n7\n");

@@ -13,6 +13,7 @@ namespace {
 
 class CService : public CGroupTest {
  public:
+  CService() { durability_.clear(); }
   ~CService() override { hauberk_service_close(service_); }
 
   static CService& of(void* context) { return *static_cast<CService*>(context); }

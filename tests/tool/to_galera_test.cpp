@@ -100,7 +100,7 @@ TEST_F(ToGalera, TakesOptionsOutOfTheClustersAddress) {
 }
 
 TEST_F(ToGalera, LeavesAloneWhatNeedsNoChange) {
-  EXPECT_THAT(of(with("", "wsrep_sst_receive_address=192.0.2.7\n")),
+  EXPECT_THAT(of(with("pc.durable=no", "wsrep_sst_receive_address=192.0.2.7\n")),
               AllOf(Not(HasSubstr("[sst]")), Not(HasSubstr("innodb")), Not(HasSubstr("receive_address"))));
   EXPECT_THAT(of(with(tls, "[sst]\nssl-mode=VERIFY_IDENTITY\nsockopt=bind=127.0.0.1,keepalive\n")),
               testing::EndsWith("[sst]\nsockopt=keepalive\n"));

@@ -92,6 +92,7 @@ TEST_F(ProviderLife, a_lost_quorum_ends_a_desync) {
 
 // The other one has no quorum before it is back, and so nothing to give until then.
 TEST_F(ProviderLife, takes_a_copy_after_a_crash_without_a_warning) {
+  options_ = ";pc.durable=no";  // or the other one warns that it waits for a keeper
   start(2);
   const std::string as_it_runs = folder(1) + "/as_it_runs";
   std::filesystem::create_directory(as_it_runs);

@@ -193,9 +193,18 @@ void keeper_changes::note_absent() {
   }
 }
 
+// A member that has just joined needs a moment to become a keeper, and as leader to be backed. The only
+// keeper must not be gone by then.
 bool keeper_changes::holds_leavers() const {
-  const keeper_set& keepers = my_.views.newest->keepers;
-  return keepers.is_binding() && my_.primary.is_backed && (keepers.is_changing || next_step());
+  const view& newest = *my_.views.newest;
+  if (!newest.keepers.is_binding()) return false;
+  const bool is_view_new = my_.now < my_.views.committed_since + my_.settings.suspect_timeout;
+  if (!my_.primary.is_backed) return is_view_new;
+  const auto may_become_keeper = [&](const member& m) {
+    return m.weight_wanted > 0 && !newest.keepers.names(m.name) && !leaving_.is_leaver(m.seat);
+  };
+  return newest.keepers.is_changing || next_step() ||
+         (is_view_new && std::ranges::any_of(newest.members, may_become_keeper));
 }
 
 bool keeper_changes::holds_eviction() const {

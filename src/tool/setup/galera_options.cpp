@@ -121,7 +121,8 @@ std::optional<std::string> value_for_galera(const std::string& key, const std::s
 void add_listening(const config& read, bool is_ipv6, galera_options& to) {
   const std::vector<std::string>& all = read.inside().listen;
   const grammar::address first = grammar::parse_address(all.front()).value_or(grammar::address());
-  const bool is_any = all.size() > 1 || first.host.empty() || first.host == "*" || first.host == "::";
+  const bool is_any = read.inside().has_default_listener || all.size() > 1 || first.host.empty() ||
+                      first.host == "*" || first.host == "::";
   if (all.size() > 1)
     to.lost.emplace_back("gmcast.listen_addr", "Galera takes one, so it listens at all addresses.");
   const std::string any = is_ipv6 ? "::" : "0.0.0.0";

@@ -200,8 +200,8 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
            "they "
            "cannot be set aside: " +
            kept.error().text +
-           ". So it does not join. To save them, start it with --wsrep-on=OFF. Then drop its databases or "
-           "empty its data directory, and start it again";
+           ". So it does not join. To save them, start it with --wsrep-on=OFF. Then drop its databases, and "
+           "start it again";
   say_place(*kept);
   return std::nullopt;
 }

@@ -189,6 +189,7 @@ constexpr scenario all[] = {
     {"arbitrator_outweighs_the_data", arbitrator_outweighs_the_data, plain<2>},
     {"leavers_wait_for_the_keepers", leavers_wait_for_the_keepers, plain<3>},
     {"last_of_three_leaves_at_once", last_of_three_leaves_at_once, plain<3>},
+    {"only_keeper_leaves_beside_a_newcomer", only_keeper_leaves_beside_a_newcomer, plain<2>},
     {"removed_before_it_is_stored", removed_before_it_is_stored, plain<3>},
     {"leader_waits_for_the_disks", leader_waits_for_the_disks, plain<3>},
     {"policy_is_on_too_few_disks", policy_is_on_too_few_disks, plain<5>},

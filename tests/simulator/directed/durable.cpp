@@ -150,6 +150,20 @@ void last_of_three_leaves_at_once(stage& s) {
   s.settle();
 }
 
+// A is the only keeper, and leaves as soon as B has a vote. B goes on.
+void only_keeper_leaves_beside_a_newcomer(stage& s) {
+  configure_durable(s);
+  s.form(1);
+  await_keepers(s, 1);
+  s.start(1);
+  s.expect([&] { return s.weight(1, 0) == 1; });
+  s.at(0).leave();
+  s.arrive();
+  s.expect([&] { return !s.at(0).is_running(); });
+  demand_primary(s, {1});
+  s.settle();
+}
+
 // B's file takes an id, and then nothing more. Had B become a keeper, A would wait for it for ever after the
 // power cut.
 void new_keeper_has_nothing_yet(stage& s) {

@@ -51,6 +51,7 @@ void new_keeper_has_nothing_yet(stage& s);
 void arbitrator_outweighs_the_data(stage& s);
 void leavers_wait_for_the_keepers(stage& s);
 void last_of_three_leaves_at_once(stage& s);
+void only_keeper_leaves_beside_a_newcomer(stage& s);
 void removed_before_it_is_stored(stage& s);
 void leader_waits_for_the_disks(stage& s);
 void policy_is_on_too_few_disks(stage& s);
