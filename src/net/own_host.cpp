@@ -37,7 +37,7 @@ std::vector<asio::ip::address> addresses_of_machine() {
   const std::unique_ptr<ifaddrs, decltype(&::freeifaddrs)> all(first, &::freeifaddrs);
   for (const ifaddrs* one = first; one != nullptr; one = one->ifa_next)
     if (const auto at = address_of(*one)) found.push_back(*at);
-  std::ranges::stable_partition(found, &asio::ip::address::is_v4);
+  std::stable_partition(found.begin(), found.end(), [](const asio::ip::address& one) { return one.is_v4(); });
   return found;
 }
 

@@ -136,7 +136,7 @@ std::vector<keeper> keeper_changes::wanted() const {
   }
   const bool has_grown = all.size() > before;
   // Those that only leave can still sync this change, so they are the last to be dropped.
-  std::ranges::stable_partition(absent, [&](const keeper& one) {
+  std::stable_partition(absent.begin(), absent.end(), [&](const keeper& one) {
     const member* m = newest.find_name(one.name);
     return m == nullptr || !is_leaver(*m);
   });

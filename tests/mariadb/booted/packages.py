@@ -26,7 +26,8 @@ cc -std=c99 examples/hello_group.c -o hello_c $(pkg-config --cflags --libs haube
 GREET = """number=0 pids=
 for program in {}; do
   number=$((number + 1))
-  timeout 60 $program "group.name=g; pc.durable=no; node.name=n$number; gmcast.listen_addr=127.0.0.1:456$number;
+  timeout 60 $program "group.name=g; pc.durable=no;
+    node.name=n$number; gmcast.listen_addr=127.0.0.1:456$number;
     socket.ssl=no; gmcast.peers=127.0.0.1:4561; pc.bootstrap=$((number == 1))" & pids+=" $!"
 done
 for pid in $pids; do wait "$pid"; done
