@@ -2,6 +2,8 @@
 # Three MariaDB servers with a wsrep provider, ours or another one: README.md has the commands.
 #   tests/mariadb/run.sh story PROVIDER
 set -euo pipefail
+# `hauberk status` reports data on a RAM disk as a problem.
+[ "$(stat -f -c %T /tmp)" != tmpfs ] || export TMPDIR=${TMPDIR:-/var/tmp}
 if [[ " $* " == *" booted "* ]]; then  # its machines have their own MariaDB
   [ "$(id -u)" = 0 ] || exec sudo "$0" "$@"
   "$(dirname "$0")/../../cmake/install-deps.sh" --only debootstrap iproute2 python3

@@ -36,7 +36,14 @@ class Disk:
         self.wipe()
 
     def mount(self) -> None:
-        call("mount", "-o", "loop,noinit_itable", self.image, self.folder)
+        """The image is in RAM, and stands for a real disk. So the loop device
+        gets a name that is gone before a server can report a RAM disk."""
+        name = self.image.with_suffix(".attached")
+        os.link(self.image, name)
+        try:
+            call("mount", "-o", "loop,noinit_itable", name, self.folder)
+        finally:
+            name.unlink()
 
     def unmount(self) -> None:
         """The kernel may hold files of a killed process for a moment."""
