@@ -282,8 +282,7 @@ void core::handle(link_down& one) {
   if (!is_dialled) return;
   if (!end.secret_digest.empty()) roster_.expect(strand_.now, end.secret_digest);
   if (end.told.is_member) founding_.note_unlinked_group();
-  // The next link may work, and a node that bootstraps must hear what that peer has.
-  if (!will_follow || !policy_.is_loading()) founding_.note_refused(one.dial, end.why);
+  founding_.note_refused(one.dial, end.why);
   strand_.mesh->handle_dial_failed(strand_.now, one.dial, mesh::failure::rejected, end.why.text);
 }
 

@@ -46,7 +46,7 @@ constexpr const char* node_footer =
     "             only if the others are gone for good\n"
     "Example, the first of three nodes:\n"
     "  hauberk node --bootstrap --options 'group.name=ledger; node.name=db1; gmcast.peers=db2,db3;\n"
-    "    socket.ssl_cert=db1.pem; socket.ssl_key=db1-key.pem; socket.ssl_ca=ca.pem'\n";
+    "    node.state_dir=.; socket.ssl_cert=db1.pem; socket.ssl_key=db1-key.pem; socket.ssl_ca=ca.pem'\n";
 
 template <typename Request>
 void describe_log(CLI::App& command, Request& request) {

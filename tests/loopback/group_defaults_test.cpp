@@ -69,12 +69,16 @@ TEST_F(GroupDefaults, NewNodesFollowAGroupThatSaysNo) {
   EXPECT_TRUE(stays_in_memory());
 }
 
-TEST_F(GroupDefaults, TheFirstExpectedNodeFollowsOneThatSaysNo) {
+TEST_F(GroupDefaults, ANodeThatWaitsDoesNotMakeANewGroupOneInMemory) {
   common_ = "pc.bootstrap_expect=db1,db2; ";
   restart("db2", "pc.durable=no");
   restart("db1");
-  ASSERT_TRUE(at("db2").log().wait_members({"db1", "db2"}));
-  expect_messages("db1", write("db2", 1));
+  EXPECT_TRUE(has_said("policy differs: pc.durable is"));
+  EXPECT_FALSE(eventually([&] { return !at("db1").log().views().empty(); }, 3s));
+  nodes_.erase("db2");
+  restart("db2");
+  ASSERT_TRUE(at("db1").log().wait_members({"db1", "db2"}));
+  EXPECT_EQ(*at("db1")->get_option("pc.durable"), "yes");
 }
 
 TEST_F(GroupDefaults, AGroupInMemorySwitchesOnOnceNoMemberSaysNo) {
@@ -86,7 +90,7 @@ TEST_F(GroupDefaults, AGroupInMemorySwitchesOnOnceNoMemberSaysNo) {
   }
   EXPECT_TRUE(stays_in_memory()) << "db3 says no";
   stop("db3");
-  EXPECT_TRUE(has_said("once these nodes are back or evicted: db3"));
+  EXPECT_TRUE(has_said("these nodes are away: db3"));
   EXPECT_EQ(*at("db1")->get_option("pc.durable"), "no");
   start_again("db3");
   ASSERT_TRUE(has_keepers(3));

@@ -58,9 +58,10 @@ void durability_proposal::propose(const replica::view& now) {
   if (!absent_.empty())
     return settings_.log(
         base::level::warning,
-        fmt::format("commits are not durable yet. The group switches that on once these nodes "
-                    "are back or evicted: {}",
-                    base::join(absent_, ", ")));
+        fmt::format(
+            "commits are not durable yet, since these nodes are away: {}. Start them. If they are gone "
+            "for good, run: hauberk rotate pc.durable=yes",
+            base::join(absent_, ", ")));
   settings_.log(base::level::info,
                 "all members are ready for durable commits, so the group switches them on");
   changes_.ask(

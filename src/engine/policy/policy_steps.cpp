@@ -103,12 +103,11 @@ void policy_steps::prove() {
   strand_.replica->handle_policy_proof(strand_.now, wanted_->policy.prepared_in, state, std::move(missing));
 }
 
-// A node that has never been in a group also follows a node in memory that waits: that one may need it to
-// form the group. The group becomes durable later if nobody objects (durability_proposal.hpp).
+// Only from a member: a node that waits with `pc.durable=no` must not make a new group one in memory.
 bool policy_steps::takes_durability_from(const mesh::told_policy& told) const {
-  if (!settings_.follows_durability || strand_.is_primary || guard_.prepared() != nullptr) return false;
-  if (replica::wants_durability(told.text)) return told.is_member && then_.obstacle_to_durability().empty();
-  return told.is_member || followed_.empty();
+  const bool is_possible = !replica::wants_durability(told.text) || then_.obstacle_to_durability().empty();
+  return settings_.follows_durability && told.is_member && is_possible && !strand_.is_primary &&
+         guard_.prepared() == nullptr;
 }
 
 // A node that is outside goes by the group's anchors, as far as its own files have them: that makes it trust
@@ -123,7 +122,7 @@ void policy_steps::hear(const mesh::told_policy& told) {
   const std::string difference = link::policy_difference(own, now->policy_text, "in the group", "here");
   if (difference.empty() && (wanted_ || !now->security || !is_encrypted(told.text))) return;
   const bool is_of_old_version = told.anchors.empty();
-  if (!told.is_member && !is_of_old_version && told.text != own) return;
+  if (!told.is_member && !is_of_old_version) return;
   if (told.text == now->policy_text || told.text == declined_ ||
       without_anchors(told.text) != without_anchors(own))
     return;
@@ -147,7 +146,8 @@ bool policy_steps::is_settled_by_following(const mesh::told_policy& told) const 
   if (told.text.empty() || (told.is_member == strand_.is_primary && !is_new)) return false;
   std::string own = guard_.current()->policy_text;
   if (settings_.follows_timing) own = with_timing(own, told.text);
-  if (settings_.follows_durability) own = with_durability(own, told.text);
+  if (settings_.follows_durability && told.is_member != strand_.is_primary)
+    own = with_durability(own, told.text);
   return own == told.text;
 }
 

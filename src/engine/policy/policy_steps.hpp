@@ -51,8 +51,6 @@ class policy_steps {
   /// The policies differ only in settings that this node follows, and one of the two nodes is outside the
   /// group and will take them over.
   [[nodiscard]] bool is_settled_by_following(const mesh::told_policy& told) const;
-  /// A policy is being loaded off the strand.
-  [[nodiscard]] bool is_loading() const { return is_loading_; }
   /// Proves that this member can carry out what is prepared, once it has a link made with it to every member
   /// of the newest view: in each run.
   void prove();

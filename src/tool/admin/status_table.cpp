@@ -76,6 +76,7 @@ class group_report {
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
     if (const monitor::finding* open = openness())
       made += open->title + ". " + open->detail + ' ' + open->advice + '\n';
+    if (said_.report && !is_durable()) made += "commits are in memory only, and not durable\n";
     made += '\n' + aligned() + '\n';
     if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
     if (const auto tasks = monitor::tasks_of(all_); !tasks.empty())

@@ -127,6 +127,9 @@ class comparing {
   void compare_policy(const std::string& text) {
     auto in_file = fields_of(text);
     auto at_node = fields_of(node_.greeting.policy_text);
+    at_node.try_emplace("pc.durable", "no");
+    in_file.try_emplace("pc.durable", "no");
+    if (file_.follows_durability) in_file["pc.durable"] = at_node["pc.durable"];
     for (const auto& [key, value] : at_node) in_file.try_emplace(key, "the default");
     for (const auto& [key, value] : in_file)
       if (const std::string& now = at_node.try_emplace(key, "the default").first->second;

@@ -56,7 +56,10 @@ def history_volumes(cluster, servers):
         for one in servers:
             volume = one.folder / "history"
             volume.mkdir()
-            call("mount", "-t", "tmpfs", "-o", "size=100M", "history", volume)
+            image = one.folder / "history.image"
+            call("mkfs.ext4", "-q", "-m", "0", "-O", "^has_journal", "-N", "64", image, "100M")
+            call("mount", "-o", "loop", image, volume)
+            volume.chmod(0o1777)
             volumes.append(volume)
             one.stop()
             call("mv", one.folder / "data" / HISTORY, volume)

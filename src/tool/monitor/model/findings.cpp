@@ -331,11 +331,12 @@ class examination {
   void check_keepers() {
     const wire::node_report* report = now_.best_report();
     if (report == nullptr) return;
-    if (const std::string gone = stopped_members(*report); report->keepers.size() == 1 && !gone.empty())
+    if (const std::string gone = stopped_members(*report);
+        report->is_mariadb && report->keepers.size() == 1 && !gone.empty())
       add_outage(
           severity::warning, "one_keeper", "", "Commits are stored on one disk only",
           fmt::format("{} goes on alone, since these were stopped: {}.", report->keepers.front().name, gone),
-          "Start them again. If one is gone for good, evict it.");
+          "Start them again, or add other servers.");
     for (const wire::keeper_report& keeper : report->keepers) {
       if (keeper.is_present) continue;
       const member_status* member = now_.find(keeper.name);
