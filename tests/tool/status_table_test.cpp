@@ -63,7 +63,7 @@ TEST(StatusTable, IsAlignedAndSaysWhoIsBehind) {
 TEST(StatusTable, NamesTheKeepersOfADurableGroup) {
   answer said = an_answer();
   said.report.emplace();
-  EXPECT_THAT(status_for({said}).text, Not(HasSubstr("durable")));
+  EXPECT_THAT(status_for({said}).text, HasSubstr("commits are in memory only"));
   said.report->is_durable = true;
   said.report->keepers = {{"db1", true}, {"db2", true}, {"db4", false}};
   const status_table made = status_for({said}, 4);
