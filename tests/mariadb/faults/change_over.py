@@ -14,7 +14,9 @@ import time
 from client import Client, Lost, SqlError
 from cluster import Cluster, contents_of, free_ports
 from faults import bound, fault
+from faults import change_over_contents as contents
 from faults import change_over_refusals as refusals
+from server import ACCOUNT
 from steps import Failed, demand, step, tell, wait
 from writer import TABLE, Writer
 
@@ -23,14 +25,14 @@ SCRIPT = PAGE.parents[1] / "src/tool/change-over.sh"
 SECRET = "a-password"
 PASSWORD = f"it's \\ \"$*#{SECRET}"
 GALERA = "/usr/lib/galera/libgalera_smm.so"
-STOCK = "innodb_flush_log_at_trx_commit=1\nwsrep_slave_threads=1"
+STOCK = "innodb_flush_log_at_trx_commit=1\nwsrep_slave_threads=1\nevent_scheduler=ON"
+# The table `items` has more rows than a transaction may have.
+NEW_CONFIG = "event_scheduler=ON\nwsrep_max_ws_rows=1000"
 LONGEST_PAUSE, LAG = 5, 1.5  # seconds
 # Not the page's doing: Galera pauses for up to 5 s when a server stops or joins, and for 9 s after a crash.
 # A donor pauses its own clients, too.
 OTHER_PAUSE = 20
 LOCKED = 4151
-# mariadb-dump fails on root@HOSTNAME, which a server with skip-name-resolve ignores. Debian makes none.
-IGNORED_ACCOUNTS = "DELETE FROM mysql.global_priv WHERE host NOT IN ('localhost', '127.0.0.1', '::1')"
 # The table has no key, so that a row that is applied twice is there twice.
 FIRST_DATA = (
     "CREATE DATABASE hauberk",
@@ -50,6 +52,11 @@ FIRST_DATA = (
 )
 # Does to the test's HAProxy what the service does to the machine's.
 SUDO = 'sudo() {{ [ "$*" = "systemctl reload haproxy" ] && kill -USR2 {pid}; }}\n'
+# The test starts and stops its servers itself, and all of them are on this machine.
+MACHINES = '''set -e -o pipefail
+systemctl() {{ :; }}; galera_new_cluster() {{ :; }}; ssh() {{ "${{@:2}}"; }}
+mariadb-backup() {{ command mariadb-backup --no-defaults --socket={socket} --user=root "$@"; }}
+'''
 
 
 class Door:
@@ -57,12 +64,15 @@ class Door:
 
     def __init__(self, name, port, user, rest):
         self.name, self.port, self.user, self.rest = name, port, user, rest
+        self.is_barred = False
 
     def log_in(self, timeout=60):
         return Client(("127.0.0.1", self.port), user=self.user, password=self.user, timeout=timeout)
 
     def connect(self, timeout):
         time.sleep(self.rest)
+        if self.is_barred:
+            raise Lost("the client is kept away")
         try:
             self.client = self.log_in(timeout)
         except SqlError as error:
@@ -131,9 +141,9 @@ class Change:
                       for prefix, cluster in (("old", old), ("db", new)) for one in cluster.servers}
         text = PAGE.read_text().replace("/etc/mysql/", f"{self.certificates}/")
         blocks = re.findall(r"```\w*\n(.*?)```", text, re.S)
-        demand("the page has ten blocks", len(blocks) == 10)
-        self.tls, self.binlog, self.ids, account, settings, *commands = blocks
-        self.check, self.copy, self.forth, self.back, self.end = commands
+        demand("the page has 13 blocks", len(blocks) == 13)
+        self.tls, self.binlog, self.ids, account, self.set_aside, self.send, self.restore = blocks[:7]
+        settings, self.check, self.follow, self.forth, self.back, self.end = blocks[7:]
         self.account = account.replace("PASSWORD", PASSWORD.replace("\\", "\\\\").replace("'", "''"))
         settings = re.sub(r"\b(old|db)\d\b", lambda name: address_of(self.names[name[0]]), settings)
         health = " ".join(f"127.0.0.1:{one.ports.transfer}" for one in new.servers)
@@ -155,15 +165,14 @@ class Change:
                         for name, one in self.names.items() if one in cluster.servers]
 
     def install(self):
-        """The script under its name, and clients that record their command lines."""
+        """The script under its name, and a client that records its command lines."""
         folder, self.command_lines = self.new.folder / "bin", self.new.folder / "command-lines"
         folder.mkdir()
         self.command_lines.touch()
         (folder / "hauberk-change-over").symlink_to(SCRIPT)
-        for name in ("mariadb", "mariadb-dump"):
-            (folder / name).write_text(
-                f'#!/bin/sh\necho "$*" >>{self.command_lines}\nexec {shutil.which(name)} "$@"\n')
-            (folder / name).chmod(0o755)
+        client, real = folder / "mariadb", shutil.which("mariadb")
+        client.write_text(f'#!/bin/sh\necho "$*" >>{self.command_lines}\nexec {real} "$@"\n')
+        client.chmod(0o755)
         self.environment = self.new.environment | {"PATH": f"{folder}:{self.new.environment['PATH']}"}
 
     def start(self, block):
@@ -188,6 +197,35 @@ class Change:
 
     def run(self, block, *phrases, code=0):
         return self.result(self.start(block), *phrases, code=code)
+
+    def restore_backup(self, source, target):
+        """Step 4. Returns the command of step 5."""
+        def run_at(server, block):
+            block = block.replace("/var/lib/mysql", f"{server.folder}/data")
+            block = block.replace(" mysql: ", f" {ACCOUNT or os.getuid()} ")
+            return self.run(MACHINES.format(socket=source.servers[0].folder / "sock") + block)
+        self.bar_strays(target)
+        first, *others = target.servers
+        for one in reversed(target.servers):
+            one.stop()
+            run_at(one, self.set_aside)
+        run_at(first, self.send)
+        position = " ".join(run_at(first, self.restore).split()[-2:])
+        first.restart("--wsrep-new-cluster")
+        first.wait_synced(1)
+        for one in others:
+            one.start()
+        target.wait_synced(180)
+        follow = self.follow.replace("binlog.000002 4711", position)
+        return follow if target is self.new else follow.replace("--to new", "--to old")
+
+    def bar_strays(self, cluster):
+        for one in self.strays:
+            one.server.is_barred = self.names[one.server.name].cluster is cluster
+
+    def copy(self, source, target):
+        self.run(self.restore_backup(source, target))
+        self.bar_strays(None)
 
     @contextlib.contextmanager
     def setting(self, line):
@@ -225,7 +263,12 @@ class Change:
             lag.result()
         self.check_rows(self.clients + self.strays, target, source)
         for one in source.servers:
-            demand("a client with all privileges is kept out", is_locked(one, "boss"))
+            for user in ("boss", "late", contents.ODD_USER):
+                demand(f"{user!r} is kept out", is_locked(one, user))
+        for one in target.servers:
+            demand("an odd name is let in", not is_locked(one, contents.ODD_USER))
+        contents.check_answers(target)
+        contents.check_events(self, target.servers[0], target.servers[0])
 
     def await_replica(self, source, target):
         gtid = source.servers[0].value("SELECT @@gtid_binlog_pos", sync=True)
@@ -289,55 +332,58 @@ def prepare(change):
                       + change.ids * (one.cluster is change.new))
         if one.cluster is change.new:
             one.options = f"node.health_addr=127.0.0.1:{one.ports.transfer}"
+            continue
+        one.config += f"[mariadbd]\nserver_id={one.number}\n"
         with change.balancer.without(one):
             restart(one.cluster, one)
-    for cluster in (change.old, change.new):
-        for statement in change.account.splitlines():
-            cluster.servers[0].query(statement)
+    for statement in change.account.splitlines():
+        change.old.servers[0].query(statement)
+    contents.make_events(*change.old.servers[:2])
 
 
 def disturb(change, source, target):
-    """Both ends of the replication restart and crash, and the source takes an SST."""
+    """Both ends of the replication restart, db1 crashes, and the source takes an SST."""
     old, new = change.old, change.new
     names = {one: f"{name}, the {'source' if one is source else 'replica'},"
              for one, name in ((old, "old1"), (new, "db1"))}
-    copy_again = change.copy.replace("--to new", "--to old") if source is new else change.copy
-    with change.watched(f"{names[source]} takes an SST; a new copy", OTHER_PAUSE):
-        first = source.servers[0]
-        first.stop()
-        first.wipe()
-        first.start()
-        source.wait_synced(120)
-        change.run(copy_again)
-        for one in target.servers:
-            demand(f"{one.name} has the source's accounts", accounts_of(one) == accounts_of(first))
-    most = OTHER_PAUSE if source is old else LONGEST_PAUSE
-    with change.watched(f"{names[old]} is killed; a new copy", most):
-        change.check_rows(change.clients + change.strays, source, target)  # before the copy mends anything
-        restart(old, old.servers[0], "kill")
-        change.run(copy_again)
     for cluster, end in ((old, "stop"), (new, "stop"), (new, "kill")):
         most = OTHER_PAUSE if cluster is source is old else LONGEST_PAUSE
         with change.watched(f"{names[cluster]} {'restarts' if end == 'stop' else 'is killed'}", most):
             with change.balancer.without(cluster.servers[0]):
                 restart(cluster, cluster.servers[0], end)
             change.check_rows(change.clients + change.strays, source, target)
+    if source is old:
+        refusals.differences(change)
+    with change.watched(f"{names[source]} takes an SST; a new copy", OTHER_PAUSE):
+        first = source.servers[0]
+        first.stop()
+        first.wipe()
+        first.start()
+        source.wait_synced(120)
+        change.copy(source, target)
+        for one in target.servers:
+            demand(f"{one.name} has the source's accounts", accounts_of(one) == accounts_of(first))
+        contents.make_events(*source.servers[:2])  # after an SST, a server has lost its own
 
 
 def go_through(change):
     old, new = change.old, change.new
     change.add_strays(old)
-    with change.watched("steps 2 and 3: all six restart", OTHER_PAUSE):
+    with change.watched("steps 2 and 3: the old servers restart", OTHER_PAUSE):
         prepare(change)
-    refusals.before_the_copy(change)
-    with change.watched("step 5: the copy"):
-        change.run(change.copy)
+    with change.watched("step 4: the copy", OTHER_PAUSE):
+        follow = change.restore_backup(old, new)
+    refusals.before_following(change, follow)
+    with change.watched("step 5: the new cluster follows"):
+        change.run(follow)
+        for statement in contents.LATER_DATA:
+            old.servers[1].query(statement)
     demand("the new cluster keeps clients out", all(is_locked(one, "boss") for one in new.servers))
     change.check_rows(change.clients + change.strays, old, new)
     for one in new.servers:
         demand(f"{one.name} has the accounts of old1", accounts_of(one) == accounts_of(old.servers[0]))
     change.add_strays(new)
-    refusals.before_the_move(change)
+    refusals.before_the_move(change, follow)
     disturb(change, old, new)
     third = old.servers[2]
     with change.balancer.without(third):
@@ -349,8 +395,10 @@ def go_through(change):
             third.restart()
             old.wait_synced()
     with change.watched("step 6: the clients move"):
+        contents.start_slow_event(old.servers[1])
         change.move(change.forth, old, new)
-    refusals.after_the_move(change)
+        contents.end_slow_event(old.servers[1], new.servers[0])
+    refusals.after_the_move(change, follow)
     with change.watched("the schema changes, and a routine runs"):
         with Door("db2", new.servers[1].ports.client, "app", 0).log_in() as client:
             client.query("ALTER TABLE hauberk.items ADD w INT")
@@ -363,6 +411,7 @@ def go_through(change):
     with change.watched("step 6 again"):
         change.move(change.forth, old, new)
     with step("all six have each acknowledged row once, and are equal") as now:
+        new.servers[0].query("DROP EVENT hauberk.fee")
         writers = [one.stop() for one in change.clients + change.strays]
         now.note(f"{change.check_rows(writers, new, old)} rows")
         for cluster in (old, new):
@@ -384,17 +433,16 @@ def go_through(change):
 
 
 @fault("change-over", "clients move from Galera and back by the manual's steps, and lose no row",
-       options="pc.durable=yes")
+       options="pc.durable=yes", config=NEW_CONFIG)
 def change_over(new, given):
-    new.servers[0].query("DROP DATABASE hauberk")
     with contextlib.ExitStack() as ends:
         old = ends.enter_context(contextlib.closing(Cluster(GALERA, tls=False, config=STOCK, keep=new.keep)))
         try:
             with step("three servers with Galera's provider have data"):
                 old.start()
-                for one in old.servers + new.servers:
-                    one.query(IGNORED_ACCOUNTS)
-                for statement in FIRST_DATA:
+                for one in old.servers:
+                    contents.run_locally(one, *contents.TIME_ZONE)
+                for statement in FIRST_DATA + contents.HARD_DATA:
                     old.servers[0].query(statement)
             go_through(Change(old, new, ends))
         except (Failed, Lost, SqlError) as error:
