@@ -98,6 +98,8 @@ full_name() { echo "CONCAT('\`', REPLACE($1, '\`', '\`\`'), '\`.\`', REPLACE($2,
 status_value() { echo "(SELECT variable_value FROM information_schema.global_status WHERE variable_name = '$1')"; }
 is_stored="BINARY table_schema NOT IN ('information_schema', 'performance_schema', '#mysql50#lost+found')"
 is_client="user != 'mover' AND host NOT IN ('localhost', '')"
+# With skip_name_resolve, an account with a host name is not loaded, and cannot be locked.
+is_loaded="CONCAT(0x27, user, '''@''', host, 0x27) IN (SELECT grantee FROM information_schema.user_privileges)"
 is_running_event="command = 'Connect' AND user != 'unauthenticated user'"
 event_id='MD5(CONCAT(db, 0x00, name))'
 
@@ -149,7 +151,6 @@ start_events() {  # CLUSTER: each at its former server, or else at the first one
   for server in "${!ids[@]}"; do alter_events "$server" ENABLE "${ids[$server]}" || return; done
   rm -f -- "$config.events" "$(record_of "$1")"
 }
-
 reopen() { alter_accounts "$1" UNLOCK "$(<"$(record_of "$1")")" && start_events "$1"; }
 
 end_connections() {  # CONDITION DEADLINE: kills those of clients, and waits for those of events
@@ -214,17 +215,17 @@ start_replica() {  # REPLICA SOURCE POSITION
 
 # --- Comparison
 
-# Prints the GTID of a snapshot, and then lines of a name, a tab, and a definition or a sum of hashes of rows.
+# Prints the binary log position of a snapshot, and then lines of a name, a tab, and a definition or a sum of hashes of rows.
 # Accounts, routines and events are rows in `mysql`. Left out is what each server keeps for itself, and what a lock rewrites.
 # CHECKSUM TABLE would vary for the same rows with a virtual column.
-describe() {  # SERVER CONDITION_FOR_TABLES
+describe() {  # SERVER
   sql "$1" "SET time_zone='+00:00', max_statement_time=0, net_write_timeout=86400, group_concat_max_len=1000000;
     SET sql_quote_show_create=1; SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; START TRANSACTION WITH CONSISTENT SNAPSHOT;
-    SELECT BINLOG_GTID_POS($(status_value binlog_snapshot_file), $(status_value binlog_snapshot_position)), '';
+    SELECT $(status_value binlog_snapshot_position), $(status_value binlog_snapshot_file);
     SELECT CONCAT('database ', schema_name), s.* FROM information_schema.schemata s WHERE schema_name NOT LIKE '#mysql50#%';
     SELECT CONCAT('privileges of ', grantee), privilege_type, is_grantable FROM information_schema.user_privileges;
     FOR t IN (SELECT table_schema AS db, table_name AS tab, $(full_name table_schema table_name) AS name, table_type AS kind,
-        IF(BINARY table_schema = 'mysql', table_name, '') AS sys FROM information_schema.tables WHERE $is_stored AND $2
+        IF(BINARY table_schema = 'mysql', table_name, '') AS sys FROM information_schema.tables WHERE $is_stored
         HAVING sys NOT RLIKE '^(wsrep_|gtid_slave_pos|transaction_registry)|_(log|stats)$' ORDER BY sys = '') DO
       SELECT CONCAT('definition of ', t.name); EXECUTE IMMEDIATE CONCAT('SHOW CREATE TABLE ', t.name);
       SELECT CONCAT('trigger ', trigger_name, ' of ', t.name), action_timing, event_manipulation, action_order, action_statement,
@@ -237,8 +238,9 @@ describe() {  # SERVER CONDITION_FOR_TABLES
             ELSE name END, '), 0)' ORDER BY ordinal_position),
           IF(t.kind = 'SYSTEM VERSIONED' AND NOT MAX(generation_expression <=> 'ROW END'), ', row_start, row_end', '')) INTO @row
           FROM (SELECT *, $(full_name "'t'" column_name) AS name FROM information_schema.columns
-            WHERE table_schema = t.db AND table_name = t.tab) AS c WHERE extra NOT LIKE 'VIRTUAL%' AND NOT (t.sys != ''
-            AND column_name IN ('created', 'modified', 'last_executed', 'status', 'originator', 'timestamp', 'grantor'));
+            WHERE table_schema = t.db AND table_name = t.tab) AS c WHERE extra NOT LIKE 'VIRTUAL%'
+          AND NOT ((t.sys != '' OR t.kind = 'SEQUENCE') AND column_name IN ('next_not_cached_value', 'cycle_count',
+            'created', 'modified', 'last_executed', 'status', 'originator', 'timestamp', 'grantor'));
         EXECUTE IMMEDIATE CONCAT('SELECT BINARY CONCAT(', QUOTE(CONCAT('rows of ', t.name)), CASE
           WHEN t.sys IN ('proc', 'event') THEN \", ' for ', db, '.', name\"
           WHEN t.sys RLIKE '_priv$|^db$|^roles_' THEN \", ' for ', user, '@', host\" ELSE '' END,
@@ -249,16 +251,17 @@ describe() {  # SERVER CONDITION_FOR_TABLES
 }
 
 # The source is read in a snapshot, and all servers of the target while the replica stands at that snapshot's position.
-compare() (  # CONDITION_FOR_TABLES
+compare() (
   folder=$(mktemp -d) readers=()
   trap '[ $? = 0 ] || warn "The clients have not moved."; rm -r -- "$folder"; sql "$to" "STOP SLAVE; START SLAVE"' EXIT
   sql "$to" "STOP SLAVE"
-  describe "$from" "$1" | {
-    read -r position
+  describe "$from" | {
+    read -r offset log
+    position=$(sql "$from" "SELECT BINLOG_GTID_POS($(quoted "$log"), $offset)")
     sql "$to" "START SLAVE UNTIL master_gtid_pos='$position'"
     await_replica "'$position'"
     for server in ${setting[$target]}; do
-      describe "$server" "$1" | sed 1d | sort >"$folder/$server" & readers+=($!)
+      describe "$server" | sed 1d | sort >"$folder/$server" & readers+=($!)
     done
     sort >"$folder/source"
     for reader in "${readers[@]}"; do wait "$reader"; done
@@ -366,13 +369,12 @@ undo_move() {
 }
 
 move() {
-  local sequences deadline position
+  local deadline position
   [ -n "$follows" ] || fail "$to does not follow $from. Run first: hauberk-change-over follow --to $target"
   await_replica
   lock_accounts "$target"  # those that are new since the copy
   echo "Comparing the clusters. The clients go on meanwhile."
-  compare "table_type != 'SEQUENCE'"
-  sequences=$(sql "$from" "SELECT COUNT(*) FROM information_schema.tables WHERE table_type = 'SEQUENCE'")
+  compare
   await_replica
   touch -- "$(record_of "$source")"
   trap undo_move EXIT
@@ -383,10 +385,10 @@ move() {
   deadline=$((SECONDS + setting[wait]))
   lock_accounts "$source"
   end_connections TRUE $deadline
-  stop_events
-  [ -z "$enabled" ] || fail "A client has enabled an event during the move."
   await_replica '' $deadline
-  [ "$sequences" = 0 ] || compare "table_type = 'SEQUENCE'"  # a snapshot does not hold them still
+  stop_events
+  enabled+=$(open_accounts "$from" "$is_loaded")
+  [ -z "$enabled" ] || fail "An account or an event was enabled during the move."
 
   trap 'warn "Both clusters may be locked. Run: hauberk-change-over unlock $source" "Then copy again before you move."' EXIT
   position=$(sql "$to" "STOP SLAVE; RESET SLAVE ALL; FLUSH LOCAL BINARY LOGS; SELECT @@gtid_binlog_pos")
@@ -410,9 +412,7 @@ finish() {
 }
 
 unlock() {
-  # With skip_name_resolve, an account with a host name is not loaded, and cannot be locked.
   local record server open result
-  local is_loaded="CONCAT(0x27, user, '''@''', host, 0x27) IN (SELECT grantee FROM information_schema.user_privileges)"
   record=$(record_of "$target")
   [ -e "$record" ] || fail "There is no $record, so no account of the $target cluster is known to be locked."
   for server in ${setting[$source]}; do

@@ -1,6 +1,5 @@
 # The code blocks of docs/changing-over.md, with the addresses, paths and password of a test, under load.
 # They call src/tool/change-over.sh. change_over_refusals.py has the cases in which it must not go on.
-import concurrent.futures
 import contextlib
 import os
 import pathlib
@@ -254,13 +253,25 @@ class Change:
             now.note(f"longest pause {pause:.2f} s")
             bound(pause, most, name, now)
 
+    def await_lock(self, process, server):
+        def is_there():
+            if process.poll() is not None:
+                raise Failed(f"the move has ended early: {process.stdout.read()}")
+            return watcher.query("SELECT 1 FROM mysql.global_priv WHERE user = 'boss'"
+                                 " AND JSON_VALUE(priv, '$.account_locked')")
+        with server.connect() as watcher:
+            wait("the accounts are locked", is_there, 180, 0.01)
+
     def move(self, block, source, target):
         self.balancer.choose(target)
-        with concurrent.futures.ThreadPoolExecutor() as pool:
-            lag = pool.submit(hold_back, source.servers[0], target.servers[0])
-            output = self.run(block)
-            demand(f"the replication is reversed: {output}", "no way back" not in output)
-            lag.result()
+        with target.servers[0].connect() as holder:
+            process = self.start(block)
+            # The replica falls behind at the worst time: accounts are locked, and clients still write.
+            self.await_lock(process, source.servers[0])
+            holder.query(f"LOCK TABLES {TABLE} READ")
+            time.sleep(LAG)
+        output = self.result(process)
+        demand(f"the replication is reversed, and the events run: {output}", "Warning" not in output)
         self.check_rows(self.clients + self.strays, target, source)
         for one in source.servers:
             for user in ("boss", "late", contents.ODD_USER):
@@ -304,15 +315,6 @@ def is_locked(server, user):
 def accounts_of(server):
     return (server.query("SELECT user, host FROM mysql.global_priv ORDER BY 1, 2", sync=True),
             [sorted(server.query(f"SHOW GRANTS FOR {one}")) for one in ("app", "boss", "writing")])
-
-
-def hold_back(source, replica):
-    """The replica falls behind at the worst time: when the accounts are locked, and clients still write."""
-    locked = "SELECT 1 FROM mysql.global_priv WHERE user = 'boss' AND JSON_VALUE(priv, '$.account_locked')"
-    with source.connect() as watcher, replica.connect() as holder:
-        wait("the accounts are locked", lambda: watcher.query(locked), 120, 0.005)
-        holder.query(f"LOCK TABLES {TABLE} READ")
-        time.sleep(LAG)
 
 
 def restart(cluster, server, end="stop"):

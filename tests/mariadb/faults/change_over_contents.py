@@ -36,6 +36,7 @@ LATER_DATA = (
 ANSWERS = {
     "SELECT ROUND(latitude, 6) FROM hauberk.places ORDER BY id": ["48.858372", "1234567.000000"],
     "SELECT cents FROM hauberk.prices FOR SYSTEM_TIME ALL ORDER BY 1": ["100", "200", "300"],
+    "SELECT next_not_cached_value > 3 FROM hauberk.numbers": ["1"],
     "SELECT HOUR(CONVERT_TZ('2026-07-01 12:00', '+00:00', 'Test/East'))": ["14"],
     "SELECT (SELECT id FROM Sys.t) + (SELECT id FROM MySQL.access_log) + id FROM MySQL.`two\nlines`": ["6"],
 }
@@ -50,6 +51,7 @@ DIFFERENCES = {
     "CREATE DATABASE extra": "database extra",
     "ALTER TABLE MySQL.`two\nlines` ADD KEY more (id)": r"definition of `MySQL`.`two\nlines`",
     "ALTER VIEW hauberk.cheap AS SELECT 1 AS id": "definition of `hauberk`.`cheap`",
+    "ALTER SEQUENCE hauberk.numbers MAXVALUE 99": "rows of `hauberk`.`numbers`",
     "DROP TRIGGER hauberk.more": "trigger more of `hauberk`.`items`",
     "ALTER PROCEDURE hauberk.add_item SQL SECURITY INVOKER": "rows of `mysql`.`proc` for hauberk.add_item",
     "DROP EVENT hauberk.off": "rows of `mysql`.`event` for hauberk.off",

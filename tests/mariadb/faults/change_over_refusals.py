@@ -5,7 +5,7 @@ import signal
 
 from cluster import free_ports
 from faults import change_over_contents as contents
-from steps import demand, wait
+from steps import demand
 from writer import TABLE
 
 COMMAND = "hauberk-change-over"
@@ -91,10 +91,9 @@ def before_following(change, follow):
 def stalled_move(change):
     """A move whose replica stands still from the moment at which the accounts are locked."""
     old1, db1 = change.old.servers[0], change.new.servers[0]
-    is_locked = "SELECT 1 FROM mysql.global_priv WHERE user = 'boss' AND JSON_VALUE(priv, '$.account_locked')"
-    with old1.connect() as watcher, db1.connect() as holder:
+    with db1.connect() as holder:
         process = change.start(f"exec {COMMAND} move --to new")
-        wait("the accounts are locked", lambda: watcher.query(is_locked), 120, 0.005)
+        change.await_lock(process, old1)
         holder.query(f"LOCK TABLES {TABLE} READ")
         old1.query(f"INSERT INTO {TABLE} VALUES (0, {process.pid})")
         yield process
@@ -116,6 +115,10 @@ def before_the_move(change, follow):
         with change.setting("wait=1"), stalled_move(change) as process:
             change.result(process, " 1 s.", "The clients stay", code=1)
         contents.check_events(change, old1, old2)
+    with change.watched("an account that is created during the pause undoes the move", FAILED_MOVE_PAUSE):
+        with stalled_move(change) as process:
+            old2.query("CREATE USER meanwhile")
+        change.result(process, "enabled during the move", "The clients stay", code=1)
     with change.watched("Ctrl-C undoes a move", FAILED_MOVE_PAUSE), stalled_move(change) as process:
         os.killpg(process.pid, signal.SIGINT)
         change.result(process, "The clients stay", code=1)
@@ -131,11 +134,7 @@ def before_the_move(change, follow):
 
 def differences(change):
     """Leaves the new cluster in need of a new copy."""
-    (old1, old2, _), (db1, _, db3) = change.old.servers, change.new.servers
-    with change.watched("a sequence that differs undoes the move", FAILED_MOVE_PAUSE):
-        contents.run_locally(db3, "DO SETVAL(hauberk.numbers, 1000)")
-        refused(change, change.forth, "rows of `hauberk`.`numbers`", "The clients stay")
-        contents.check_events(change, old1, old2)
+    old1, (db1, _, db3) = change.old.servers[0], change.new.servers
     with change.watched("a move names each difference of db3, and nothing else"):
         contents.run_locally(db3, *contents.DIFFERENCES)
         output = refused(change, change.forth, f":{db3.ports.client} differs")
