@@ -240,6 +240,7 @@ TEST_F(Group, MetricsAreThereForAPrometheusServer) {
   EXPECT_THAT(answer->body, HasSubstr("\nhauberk_delivered_messages_total{group=\"g\",node=\"n1\"} 2\n"));
   EXPECT_THAT(answer->body, HasSubstr("\nhauberk_commit_seconds_count{group=\"g\",node=\"n1\"} 2\n"));
   EXPECT_EQ(asking.Get("/")->status, 404);
+  EXPECT_EQ(asking.Get("/metrics", httplib::Headers{{"Long", std::string(20'000, 'x')}})->status, 431);
 
   const auto second = start(1, {"--stay", "--metrics", where});
   EXPECT_EQ(second->wait_exit(), 4);

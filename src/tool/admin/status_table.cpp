@@ -11,6 +11,7 @@
 #include "base/options.hpp"
 #include "base/utf8.hpp"
 #include "link/greeting.hpp"
+#include "replica/keepers.hpp"
 #include "tls/trust/validity.hpp"
 #include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
@@ -71,7 +72,7 @@ class group_report {
                        tls::date_words(now_) + '\n';
     if (const auto& group = said_.last.group)
       made += "view " + std::to_string(group->view_number) + ", history " + to_string(group->history) + '\n';
-    if (is_durable())
+    if (is_durable() && !keepers().empty())
       made += "commits are durable; the keepers are " +
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
     if (const monitor::finding* open = openness())
@@ -128,7 +129,11 @@ class group_report {
     const auto found = std::ranges::find(all_.findings, "open_group", &monitor::finding::kind);
     return found == all_.findings.end() ? nullptr : &*found;
   }
-  [[nodiscard]] bool is_durable() const { return said_.report && said_.report->is_durable; }
+  /// A node that waits for its group knows that only from its policy.
+  [[nodiscard]] bool is_durable() const {
+    if (!said_.report) return false;
+    return is_in_no_view() ? replica::wants_durability(said_.greeting.policy_text) : said_.report->is_durable;
+  }
   [[nodiscard]] std::span<const wire::keeper_report> keepers() const {
     return said_.report ? std::span(said_.report->keepers) : std::span<const wire::keeper_report>();
   }

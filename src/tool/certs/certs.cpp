@@ -8,6 +8,7 @@
 
 #include "base/names.hpp"
 #include "base/options.hpp"
+#include "tls/files/file_text.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
@@ -117,7 +118,7 @@ result<void> renew_one(const certs_request& where, const renew_request& what, co
   if (old->is.not_after > now)
     std::cout << "  what it replaces is valid until " << tls::date_words(old->is.not_after)
               << "; if its key may be known to others: hauberk certs revoke serial:" << old->is.serial
-              << " --dir " << folder.path() << '\n';
+              << " --dir " << tls::shell_word(folder.path()) << '\n';
   return {};
 }
 
@@ -135,8 +136,8 @@ result<std::vector<std::string>> nodes_to_renew(const ca_folder& folder) {
       continue;
     }
     std::cout << "left out " << one.name << ", which is revoked: if it is to come back, hauberk certs renew "
-              << one.name << " --dir " << folder.path() << "; if not, move " << one.files.cert << " and "
-              << one.files.key << " away\n";
+              << one.name << " --dir " << tls::shell_word(folder.path()) << "; if not, move "
+              << one.files.cert << " and " << one.files.key << " away\n";
   }
   return names;
 }

@@ -6,6 +6,7 @@
 #include "authority/crl.hpp"
 #include "authority/pem_text.hpp"
 #include "base/format.hpp"
+#include "tls/files/file_text.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
 #include "tool/exit_codes.hpp"
@@ -218,7 +219,7 @@ result<void> begin_rotation(const certs_request& where, const ca_folder& folder,
   std::cout
       << folder.bundle() << " has both authorities. Next: give it to all nodes as socket.ssl_ca and let "
       << "them read it again (socket.ssl_reload=1); when every node trusts both: hauberk certs rotate-ca "
-      << "switch --dir " << folder.path() << '\n';
+      << "switch --dir " << tls::shell_word(folder.path()) << '\n';
   return {};
 }
 
@@ -245,9 +246,10 @@ result<void> switch_authority(const ca_folder& folder) {
     if (auto good = tls::rename_file(from, to); !good) return good;
   }
   std::cout << "the new authority signs from now on: " << ca.pair.cert << "; the former one is "
-            << old.pair.cert << ". Next: hauberk certs renew --all --dir " << folder.path()
+            << old.pair.cert << ". Next: hauberk certs renew --all --dir " << tls::shell_word(folder.path())
             << ", put the new certificates in place, node by node, and let each read them again "
-            << "(socket.ssl_reload=1); then: hauberk certs rotate-ca end --dir " << folder.path() << '\n';
+            << "(socket.ssl_reload=1); then: hauberk certs rotate-ca end --dir "
+            << tls::shell_word(folder.path()) << '\n';
   return {};
 }
 
@@ -271,7 +273,7 @@ result<void> end_rotation(const ca_folder& folder) {
         errc::bad_certificate,
         fmt::format(
             "still issued by the old authority: {0}. Renew them first: hauberk certs renew {0} --dir {1}",
-            base::join(left, " "), folder.path()));
+            base::join(left, " "), tls::shell_word(folder.path())));
   if (auto made = tls::bundle({ca.pair.cert}, folder.bundle()); !made) return made;
   if (exists(folder.crl())) {
     if (auto kept = tls::keep_crls_of(ca.pair.cert, folder.crl()); !kept) return kept;

@@ -192,6 +192,16 @@ void examine_options(const config::values& values, report& into) {
 }
 
 void examine_history(const config::values& values, report& into) {
+  std::error_code problem;
+  const bool lacks_folder =
+      !values.is_server && !values.state_dir.empty() &&
+      std::filesystem::status(values.state_dir, problem).type() == std::filesystem::file_type::not_found;
+  if (lacks_folder)
+    return into.add(report::here, {grade::bad,
+                                   "node.state_dir",
+                                   {},
+                                   values.state_dir + " does not exist",
+                                   "create that folder, and let the node's user write to it"});
   if (values.history_dir.empty()) return;
   const auto warnings =
       engine::check_history_keys(values.history_dir + "/" + values.history_name, values.encryption);

@@ -4,11 +4,13 @@
 
 #include <array>
 #include <cstdio>
+#include <map>
 #include <sstream>
 #include <string_view>
 
 #include "base/format.hpp"
 #include "link/greeting.hpp"
+#include "tls/files/file_text.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -26,19 +28,59 @@ WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_sc
   AND engine NOT IN ('BLACKHOLE', 'FEDERATED', 'SPIDER')
   AND (engine != 'InnoDB' OR table_type != 'SEQUENCE' AND (table_schema, table_name) NOT IN
     (SELECT table_schema, table_name FROM information_schema.columns WHERE column_key = 'PRI'))
+ORDER BY 2;
+SELECT 'foreign', CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns
+WHERE (data_type IN ('uuid', 'inet4', 'inet6') OR data_type = 'char' AND character_octet_length > character_maximum_length)
+  AND (SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'wsrep_protocol_application') < 5
+  AND (table_schema, table_name, column_name) IN
+    (SELECT table_schema, table_name, column_name FROM information_schema.key_column_usage WHERE referenced_table_name IS NOT NULL)
+ORDER BY 2;
+SELECT 'hash', CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns
+WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND collation_name NOT LIKE '%nopad_bin'
+  AND (table_schema, table_name, column_name) IN
+    (SELECT table_schema, table_name, column_name FROM information_schema.statistics WHERE NOT non_unique AND index_type = 'HASH')
+ORDER BY 2;
+SELECT 'blank', CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns
+WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND collation_name NOT LIKE '%nopad%'
+  AND data_type NOT IN ('char', 'enum', 'set')
+  AND (table_schema, table_name, column_name) IN
+    (SELECT table_schema, table_name, column_name FROM information_schema.statistics WHERE NOT non_unique AND index_type = 'BTREE')
 ORDER BY 2)sql";
 
-std::string as_shell_word(std::string_view text) {
-  std::string word = "'";
-  for (const char c : text) word += c == '\'' ? R"('\'')" : std::string(1, c);
-  return word + "'";
-}
+/// A kind of row that the query gives, and the warning for such rows.
+struct table_check {
+  std::string_view kind;
+  const char* problem;  ///< `{}` stands for the names
+  const char* change;
+};
+constexpr auto table_checks = std::to_array<table_check>({
+    {"engine",
+     "the rows of these tables are not replicated, so the servers can differ: {}; they do not use InnoDB",
+     "convert them to InnoDB, or see 'Which tables are replicated' in the manual"},
+    {"key",
+     "these tables have no primary key, so the other servers may scan them for each row that changes: {}; "
+     "that "
+     "makes those servers lag",
+     "add a primary key with ALTER TABLE"},
+    {"foreign",
+     "with this release of MariaDB, the foreign keys on these columns can stop the servers that apply a "
+     "transaction: {}",
+     "upgrade all servers to a release that 'Keys that MariaDB gets wrong' in the manual names"},
+    {"hash",
+     "MariaDB misses conflicts between values of these long unique keys that differ only in case, accents or "
+     "trailing spaces, and servers then leave the cluster: {}",
+     "write these tables at one server at a time, or use a shorter VARCHAR with a NO PAD collation"},
+    {"blank",
+     "MariaDB misses conflicts between values of these unique keys that differ only in trailing spaces, and "
+     "servers then leave the cluster: {}",
+     "write these tables at one server at a time, trim the values, or use a NO PAD collation"},
+});
 
 /// The client writes a row as one line, whatever characters it has.
 result<std::string> ask_for_tables(const std::string& socket) {
   const std::string command = "mariadb --protocol=socket --connect-timeout=5 --batch --skip-column-names " +
-                              (socket.empty() ? "" : as_shell_word("--socket=" + socket)) + " --execute " +
-                              as_shell_word(tables_query) + " 2>&1 </dev/null";
+                              (socket.empty() ? "" : tls::shell_word("--socket=" + socket)) + " --execute " +
+                              tls::shell_word(tables_query) + " 2>&1 </dev/null";
   std::FILE* const pipe = ::popen(command.c_str(), "r");
   if (pipe == nullptr) return error(errc::refused, "the client mariadb cannot be started");
   std::string output;
@@ -69,28 +111,20 @@ result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
                                       "this server refuses new clients: " + output.error().text,
                                       "end idle connections, or raise max_connections"}};
   if (!output) return output.error();
-  std::vector<std::string> of_other_engines, without_key;
+  std::map<std::string, std::vector<std::string>, std::less<>> names;
   std::istringstream lines(*output);
-  for (std::string kind, table; lines >> kind && std::getline(lines >> std::ws, table);) {
-    if (kind == "engine") of_other_engines.push_back(link::printable(table));
-    if (kind == "key") without_key.push_back(link::printable(table));
-  }
+  for (std::string kind, name; lines >> kind && std::getline(lines >> std::ws, name);)
+    names[kind].push_back(link::printable(name));
   std::vector<tls::finding> found;
-  if (!of_other_engines.empty())
+  for (const table_check& check : table_checks) {
+    const auto named = names.find(check.kind);
+    if (named == names.end()) continue;
     found.push_back({tls::grade::warning,
                      "tables",
                      {},
-                     "the rows of these tables are not replicated, so the servers can differ: " +
-                         list_of_tables(of_other_engines) + "; they do not use InnoDB",
-                     "convert them to InnoDB, or see 'Which tables are replicated' in the manual"});
-  if (!without_key.empty())
-    found.push_back({tls::grade::warning,
-                     "tables",
-                     {},
-                     "these tables have no primary key, so the other servers may scan them for each row that "
-                     "changes: " +
-                         list_of_tables(without_key) + "; that makes those servers lag",
-                     "add a primary key with ALTER TABLE"});
+                     fmt::format(fmt::runtime(check.problem), list_of_tables(named->second)),
+                     check.change});
+  }
   if (found.empty()) found.push_back({tls::grade::good, "tables", {}, "all have InnoDB and a primary key"});
   return found;
 }

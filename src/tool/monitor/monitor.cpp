@@ -9,6 +9,7 @@
 #include "api/options/values.hpp"
 #include "base/options.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/http/server.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/credentials.hpp"
 #include "tool/monitor/model/findings.hpp"
@@ -17,7 +18,6 @@
 #include "tool/monitor/web/json_text.hpp"
 #include "tool/monitor/web/page_files.hpp"
 #include "tool/monitor/web/prometheus_text.hpp"
-#include "tool/monitor/web/server.hpp"
 #include "tool/node/signals.hpp"
 #include "tool/options.hpp"
 
@@ -68,11 +68,12 @@ class service {
   }
 
   /// From any thread, after the first `update`.
-  [[nodiscard]] std::optional<document> find(const std::string& path) {
-    if (path == "/status.json") return document{"application/json", json_of(*latest(), unix_milliseconds())};
-    if (path == "/metrics") return document{"text/plain; version=0.0.4", prometheus_of(*latest())};
+  [[nodiscard]] std::optional<http::document> find(const std::string& path) {
+    if (path == "/status.json")
+      return http::document{"application/json", json_of(*latest(), unix_milliseconds())};
+    if (path == "/metrics") return http::document{"text/plain; version=0.0.4", prometheus_of(*latest())};
     for (const page_file& file : page_files())
-      if (file.path == path) return document{std::string(file.type), std::string(file.content)};
+      if (file.path == path) return http::document{std::string(file.type), std::string(file.content)};
     return std::nullopt;
   }
 
@@ -123,8 +124,11 @@ int run_monitor(const monitor_request& request) {
   monitor::credentials certificates(*options, request);
   if (const auto loaded = certificates.load(); !loaded)
     return log.said(exit_code_of_service(loaded.error(), *options), loaded.error().text);
-  monitor::server web;
-  if (const auto bound = web.listen(request.listen, !request.tls_cert.empty()); !bound)
+  using enum http::server::access;
+  http::server web;
+  if (const auto bound =
+          web.listen("--listen", request.listen, request.tls_cert.empty() ? this_machine : by_certificate);
+      !bound)
     return failed(bound.error());
 
   monitor::service service(request, *options, certificates, *peers);

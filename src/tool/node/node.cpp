@@ -17,8 +17,8 @@
 #include "hauberk/group.hpp"
 #include "inspection/digest.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/http/server.hpp"
 #include "tool/log.hpp"
-#include "tool/node/exporter.hpp"
 #include "tool/node/feed.hpp"
 #include "tool/node/printer.hpp"
 #include "tool/node/reloader.hpp"
@@ -59,8 +59,7 @@ result<std::unique_ptr<source>> open_source(const node_request& what, const conf
 struct shared {
   stop leave;  // requested: stop sending and leave
   std::atomic<source*> input = nullptr;
-  std::atomic<bool> wants_digest = false, wants_reload = false, wants_force = false, is_member = false,
-                    has_left = false;
+  std::atomic<bool> wants_digest = false, wants_reload = false, wants_force = false, is_member = false;
 };
 
 /// What the stream lacks of the input, in words; nothing when it has all of it.
@@ -124,7 +123,6 @@ class node {
     const auto limit = state_.leave.requested() ? 10s : 60s;
     if (const auto left = seat.leave(limit); !left && left.error().code != errc::closed)
       log_(log_level::warning, "leaving: " + left.error().text);
-    state_.has_left = true;
   }
 
   /// When everything has ended. What was only generated is nobody's loss.
@@ -141,9 +139,8 @@ class node {
       auto next = seat.receive(0ms);
       if (!next) {
         flush();
-        const bool had_left = state_.has_left;
         next = seat.receive(100ms);
-        if (!next && had_left) return log_.said(broken, "left, but without a farewell");
+        if (!next && seat.closed()) return log_.said(broken, "left, but without a farewell");
       }
       if (state_.wants_digest.exchange(false)) print_digest();
       if (state_.wants_reload.exchange(false) && !files_.begin(seat)) state_.wants_reload = true;
@@ -251,12 +248,15 @@ int run_node(const node_request& what) {
   auto seat = group::join(*options, std::nullopt, std::move(hooks));
   if (!seat) return failed(seat.error());
   state.is_member = true;
-  std::unique_ptr<exporter> metrics;
+  http::server metrics;  // in plaintext, as Prometheus expects by default
   if (!what.metrics.empty()) {
-    auto started = exporter::start(what.metrics, [&seat] { return seat->prometheus(); });
-    if (!started) return failed(started.error());
-    metrics = std::move(*started);
-    log(log_level::info, "metrics at " + metrics->url());
+    if (const auto bound = metrics.listen("--metrics", what.metrics, http::server::access::anybody); !bound)
+      return failed(bound.error());
+    metrics.serve([&seat](const std::string& path) -> std::optional<http::document> {
+      if (path != "/metrics") return std::nullopt;
+      return http::document{"text/plain; version=0.0.4", seat->prometheus()};
+    });
+    log(log_level::info, "metrics at " + metrics.url() + "metrics");
   }
   return node(what, state, log).run(*seat, **input);
 }

@@ -11,6 +11,7 @@
 
 #include "authority/pem_text.hpp"
 #include "base/format.hpp"
+#include "tls/files/file_text.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
@@ -108,7 +109,7 @@ result<void> check_all_are_named(const std::filesystem::path& folder, const ca_f
     if (*is_revoked || std::ranges::find(all, one.name, &server::name) != all.end()) continue;
     return error(errc::bad_option, fmt::format("name all servers, with their addresses: {0} is missing. If "
                                                "it is gone, run hauberk certs revoke {0} --dir {1}",
-                                               one.name, authority.path()));
+                                               one.name, tls::shell_word(authority.path())));
   }
   return {};
 }
@@ -152,7 +153,7 @@ result<void> provide_certificate(const ca_folder& authority, const server& one, 
   return error(
       errc::bad_certificate,
       fmt::format("the certificate of {0} {1}: to let it in again, run hauberk certs renew {0} --dir {2}",
-                  one.name, *is_revoked ? "is revoked" : "has expired", authority.path()));
+                  one.name, *is_revoked ? "is revoked" : "has expired", tls::shell_word(authority.path())));
 }
 
 result<void> write_folder(const std::filesystem::path& into, const ca_folder& authority, const server& one,

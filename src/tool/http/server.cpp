@@ -1,4 +1,4 @@
-#include "tool/monitor/web/server.hpp"
+#include "tool/http/server.hpp"
 
 #include <netdb.h>
 #include <sys/socket.h>
@@ -17,7 +17,7 @@
 #include "tool/client/caller.hpp"
 #include "tool/log.hpp"
 
-namespace hauberk::tool::monitor {
+namespace hauberk::tool::http {
 namespace {
 
 using namespace std::chrono_literals;
@@ -70,12 +70,12 @@ class exchange {
   }
 
   /// An error is the reason why TLS has refused the client.
-  result<void> run(const http_responder& responder) {
+  result<void> run(const responder& answers) {
     result<void> outcome;
     if (read_head(outcome)) {
       const std::size_t end = head_.find("\r\n\r\n");
       const std::string response =
-          end < head_bytes_max ? responder.respond(head_.substr(0, end + 4)) : std::string(head_too_large);
+          end < head_bytes_max ? answers.respond(head_.substr(0, end + 4)) : std::string(head_too_large);
       line_.set_patience(response_patience);
       write(std::as_bytes(std::span(response)));
     }
@@ -148,21 +148,31 @@ class exchange {
 
 }  // namespace
 
-result<void> server::listen(const std::string& address, bool has_tls) {
+// After `shutdown`, each `accept` fails with EINVAL.
+server::~server() {
+  if (socket_ < 0) return;
+  ::shutdown(socket_, SHUT_RDWR);
+  for (std::thread& thread : threads_) thread.join();
+  ::close(socket_);
+}
+
+result<void> server::listen(const std::string& flag, const std::string& address, access clients) {
+  clients_ = clients;
   const auto where = base::options::parse_address(address);
   if (!where || !where->scheme.empty() || !where->port || where->host.empty())
-    return error(errc::bad_option, "--listen: '" + address + "' is no address: expected host:port");
+    return error(errc::bad_option, flag + ": '" + address + "' is no address: expected host:port");
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   if (const int why =
           ::getaddrinfo(where->host.c_str(), std::to_string(*where->port).c_str(), &wanted, &found);
       why != 0)
-    return error(errc::bad_address, "--listen: '" + where->host + "': " + ::gai_strerror(why));
+    return error(errc::bad_address, flag + ": '" + where->host + "': " + ::gai_strerror(why));
   const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, &::freeaddrinfo);
-  if (!has_tls && !mesh::is_loopback(numeric_address(found->ai_addr, found->ai_addrlen).host))
+  if (clients == access::this_machine &&
+      !mesh::is_loopback(numeric_address(found->ai_addr, found->ai_addrlen).host))
     return error(errc::bad_option,
-                 "--listen: other machines can reach " + address +
+                 flag + ": other machines can reach " + address +
                      ", so the monitor needs TLS and client certificates there: add --tls-cert, "
                      "--tls-key and --tls-ca, or listen at 127.0.0.1 and use an SSH tunnel");
 
@@ -173,10 +183,9 @@ result<void> server::listen(const std::string& address, bool has_tls) {
   if (socket_ < 0 || ::setsockopt(socket_, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) != 0 ||
       ::bind(socket_, found->ai_addr, found->ai_addrlen) != 0 || ::listen(socket_, connections_max) != 0 ||
       ::getsockname(socket_, reinterpret_cast<sockaddr*>(&bound), &size) != 0)
-    return error(errc::bad_address, "--listen: cannot listen at " + address + ": " + std::strerror(errno));
-  has_tls_ = has_tls;
+    return error(errc::bad_address, flag + ": cannot listen at " + address + ": " + std::strerror(errno));
   local_ = numeric_address(&bound, size);
-  if (has_tls) local_.host = where->host;
+  if (has_tls()) local_.host = where->host;
   return {};
 }
 
@@ -186,13 +195,13 @@ std::string server::url() const {
     const std::vector<std::string>& names = security->own().names;
     host = names.empty() ? "localhost" : names.front();
   }
-  return (has_tls_ ? "https://" : "http://") + base::options::join_address(host, local_.port) + "/";
+  return (has_tls() ? "https://" : "http://") + base::options::join_address(host, local_.port) + "/";
 }
 
 void server::serve(site documents, tls_source security) {
-  responder_ = std::make_unique<http_responder>(std::move(documents), !has_tls_);
+  responder_ = std::make_unique<responder>(std::move(documents), clients_ == access::this_machine);
   security_ = std::move(security);
-  for (unsigned i = 0; i < connections_max; ++i) std::thread([this] { work(); }).detach();
+  for (unsigned i = 0; i < connections_max; ++i) threads_.emplace_back([this] { work(); });
 }
 
 // Each thread serves one connection at a time. Further connections wait in the kernel's queue.
@@ -202,6 +211,7 @@ void server::work() {
     socklen_t size = sizeof peer;
     const int accepted =
         ::accept4(socket_, reinterpret_cast<sockaddr*>(&peer), &size, SOCK_CLOEXEC | SOCK_NONBLOCK);
+    if (accepted < 0 && errno == EINVAL) return;
     if (accepted < 0) {
       std::this_thread::sleep_for(100ms);  // the process may be out of file descriptors
       continue;
@@ -221,11 +231,11 @@ void server::work() {
   }
 }
 
-// Without TLS all clients are on this machine, so their address does not tell them apart.
+// The address does not tell clients on this machine apart.
 bool server::admit(const std::string& client) {
   const std::lock_guard lock(mutex_);
   unsigned& count = connections_[client];
-  if (has_tls_ && count >= connections_per_address_max) return false;
+  if (clients_ != access::this_machine && count >= connections_per_address_max) return false;
   ++count;
   return true;
 }
@@ -245,4 +255,4 @@ void server::log_refusal(const std::string& client, const std::string& reason) {
   logger("info")(log_level::warning, "refused a web client at " + client + ": " + reason);
 }
 
-}  // namespace hauberk::tool::monitor
+}  // namespace hauberk::tool::http

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace hauberk::tool::monitor {
+namespace hauberk::tool::http {
 
 struct document {
   std::string type, content;
@@ -15,12 +15,12 @@ struct document {
 /// The document at a path, or nothing. It is called from many threads.
 using site = std::function<std::optional<document>(const std::string& path)>;
 
-class http_responder {
+class responder {
  public:
   /// With `is_local_only`, a request must name a loopback host. A foreign web page could otherwise read the
   /// answers, by letting its own name resolve to 127.0.0.1.
-  http_responder(site documents, bool is_local_only);
-  ~http_responder();
+  responder(site documents, bool is_local_only);
+  ~responder();
 
   /// From any thread.
   [[nodiscard]] std::string respond(const std::string& head) const;
@@ -30,4 +30,4 @@ class http_responder {
   std::unique_ptr<parser> parser_;
 };
 
-}  // namespace hauberk::tool::monitor
+}  // namespace hauberk::tool::http

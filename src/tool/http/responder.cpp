@@ -1,4 +1,4 @@
-#include "tool/monitor/web/http.hpp"
+#include "tool/http/responder.hpp"
 
 #include <httplib.h>
 
@@ -7,7 +7,7 @@
 #include "base/options.hpp"
 #include "mesh/address.hpp"
 
-namespace hauberk::tool::monitor {
+namespace hauberk::tool::http {
 namespace {
 
 constexpr const char* content_policy =
@@ -57,7 +57,7 @@ void drop_costly_wishes(httplib::Request& request) {
 
 }  // namespace
 
-class http_responder::parser : public httplib::Server {
+class responder::parser : public httplib::Server {
  public:
   parser(site documents, bool is_local_only)
       : documents_(std::move(documents)), is_local_only_(is_local_only) {
@@ -93,10 +93,10 @@ class http_responder::parser : public httplib::Server {
                     "Without TLS, the monitor answers only to the names localhost, 127.0.0.1 and [::1].\n");
     if (request.method != "GET" && request.method != "HEAD") {
       response.set_header("Allow", "GET, HEAD");
-      return refuse(405, "The monitor changes nothing, so it accepts only GET and HEAD.\n");
+      return refuse(405, "This port changes nothing, so it accepts only GET and HEAD.\n");
     }
     const auto found = documents_(request.path);
-    if (!found) return refuse(404, "The monitor serves /, /status.json and /metrics.\n");
+    if (!found) return refuse(404, "A node serves /metrics. The monitor also serves / and /status.json.\n");
     response.status = 200;
     response.set_content(found->content, found->type);
   }
@@ -105,15 +105,15 @@ class http_responder::parser : public httplib::Server {
   const bool is_local_only_;
 };
 
-http_responder::http_responder(site documents, bool is_local_only)
+responder::responder(site documents, bool is_local_only)
     : parser_(std::make_unique<parser>(std::move(documents), is_local_only)) {}
 
-http_responder::~http_responder() = default;
+responder::~responder() = default;
 
-std::string http_responder::respond(const std::string& head) const {
+std::string responder::respond(const std::string& head) const {
   memory_stream stream(head);
   parser_->process(stream);
   return std::move(stream.output);
 }
 
-}  // namespace hauberk::tool::monitor
+}  // namespace hauberk::tool::http
