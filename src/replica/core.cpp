@@ -346,7 +346,7 @@ status core::current() const {
   s.delivered = my_.progress.delivered();
   s.stable = my_.progress.stable();
   s.pool_bytes = my_.pooled_bytes();
-  s.window_bytes = my_.log.bytes() + s.pool_bytes;
+  s.window_bytes = my_.log.memory() + s.pool_bytes;
   s.in_flight = outbox_.in_flight();
   s.in_flight_bytes = outbox_.in_flight_bytes();
   const member* awaited = flow_.awaited_application();

@@ -341,7 +341,7 @@ void core::fill_from_file() {
   const bool ends_with_state = my_.file.end == plan.end && plan.end.position == my_.log.end();
   log_.set_base(ends_with_state ? my_.file.last_epoch : 0);
   if (plan.end.position == my_.log.end()) return refound();
-  catch_up_.begin_here(plan.end, plan.lender);
+  catch_up_.begin_here(plan.end, plan.lender, plan.stored);
   take_new_seat();
 }
 

@@ -253,6 +253,11 @@ bool refounding::is_copying(const file_assembly& those) {
     const assembly::one from = nearest_source(my_, those, *source);
     const file_state& its = from.said->file;
     out_.emit(copy_file{std::string(from.name), its.marks.back().what, its.first, its.may_have_tail});
+    if (my_.now > quorum_since_ + my_.settings.inactive_timeout)
+      out_.say_often(
+          fmt::format("waits until it has copied the history file of {0}. For that it has to connect "
+                      "to the port of {0}, also through a firewall or NAT",
+                      from.name));
   }
   return true;
 }

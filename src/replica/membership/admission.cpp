@@ -80,7 +80,6 @@ bool admission::admissible(candidate& c, view& next) {
   // by which it joins. It need not echo my beats: to a process from another history my seat may be a removed
   // one.
   if (my_.now - p->direct_at >= my_.settings.inactive_timeout) return false;
-  if (next.members.size() >= base::limits::members_max) return false;
   // It could not count here, and is needed where the group is being re-formed.
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c) || would_get_unsettled_entries(asked)) return false;
@@ -90,6 +89,12 @@ bool admission::admissible(candidate& c, view& next) {
     return false;
   }
   if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
+  if (next.members.size() >= base::limits::members_max) {
+    c.is_refused = true;
+    refuse_join(asked.seat, errc::refused, true,
+                "the group is full: it has " + std::to_string(base::limits::members_max) + " members");
+    return false;
+  }
   const member* missing = missing_link(asked.seat.process, next);
   c.missing = missing == nullptr ? uuid{} : missing->seat.process;
   if (missing != nullptr) {

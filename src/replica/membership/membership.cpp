@@ -271,11 +271,11 @@ bool membership::is_nearly_here(const seat_id& seat, position_t upto) const {
 bool membership::is_kept_from(position_t first) const {
   if (first < my_.log.start()) return false;
   std::uint64_t older = 0;  // than that, which is mostly the lesser part
-  if (my_.log.bytes() <= my_.settings.window_bytes) return true;
-  for (position_t at = my_.log.start(); at < first && my_.log.bytes() - older > my_.settings.window_bytes;
+  if (my_.log.memory() <= my_.settings.window_bytes) return true;
+  for (position_t at = my_.log.start(); at < first && my_.log.memory() - older > my_.settings.window_bytes;
        ++at)
-    older += my_.log.bytes_at(at);
-  return my_.log.bytes() - older <= my_.settings.window_bytes;
+    older += my_.log.memory_at(at);
+  return my_.log.memory() - older <= my_.settings.window_bytes;
 }
 
 // A joiner cannot send others the entries that its application brought, and with weight it may lead. Members

@@ -68,12 +68,12 @@ position_t trimming::held_by_all(const view& in) const {
 
 void trimming::trim_window(position_t lacked) {
   const bool is_history_kept = !my_.identity.arbitrator || is_data_awaited();
-  if (is_history_kept && my_.log.bytes() <= my_.settings.window_bytes) return;
+  if (is_history_kept && my_.log.memory() <= my_.settings.window_bytes) return;
   base::sharer shares;
   const position_t pin = pinned_from();
   const std::uint64_t spared = my_.log.large_from(missed_from());
   while (my_.log.start() <= my_.retired &&
-         my_.log.bytes() > (is_history_kept ? window_for(pin) + spared : 0)) {
+         my_.log.memory() > (is_history_kept ? window_for(pin) + spared : 0)) {
     // A follower may hear late of what others lack, or not at all while links are broken: it keeps no more
     // than two windows of what it could do without beside the one that is lacked (a payload may be larger),
     // unless a pending view may count on it.

@@ -7,8 +7,8 @@
 
 namespace hauberk::replica {
 
-void catch_up::begin_here(const recovered_position& upto, const std::string& lender) {
-  is_stored_ = upto.history.is_nil();
+void catch_up::begin_here(const recovered_position& upto, const std::string& lender, position_t stored) {
+  stored_ = upto.history.is_nil() ? std::nullopt : std::optional(stored);
   joining_.stop();
   is_under_way_ = true;
   text_.clear();
@@ -26,7 +26,7 @@ bool catch_up::is_possible() const {
 void catch_up::begin(std::string text, const uuid& leader) {
   joining_.stop();
   is_under_way_ = true;
-  is_stored_ = true;
+  stored_.reset();
   text_ = std::move(text);
   known_ = my_.views.committed;
   // A file without an id has no note of what is stored (DURABLE 2).
@@ -35,7 +35,10 @@ void catch_up::begin(std::string text, const uuid& leader) {
   out_.emit(bring_history{.from = joining_.recovered(), .leader = leader, .may_use_own = may_use_own});
 }
 
-bool catch_up::has_room() const { return my_.progress.backlog_bytes() < my_.settings.window_bytes / 2; }
+bool catch_up::has_room() const {
+  const std::uint64_t backlog = my_.progress.backlog_bytes(), of_views = my_.log.memory() - my_.log.bytes();
+  return backlog == 0 || backlog + of_views < my_.settings.window_bytes / 2;
+}
 
 bool catch_up::take(const past& what) {
   const bool is_wanted = is_under_way_ && my_.is_joiner();
@@ -44,7 +47,7 @@ bool catch_up::take(const past& what) {
   if (what.first() <= my_.log.end()) return take(what.from(my_.log.end() + 1));
   const epoch_t here = my_.log.epoch_at(my_.log.end()), before = what.what.previous_epoch;
   if (here != 0 && before != 0 && here != before) return false;
-  if (!is_stored_) log_.set_base(before);  // joiners compare their files with it
+  if (stored_) log_.set_base(before);  // joiners compare their files with it
   // Others have in their files what was delivered, and will not ask for it here.
   while (my_.log.start() <= my_.progress.delivered()) log_.trim_front();
   log_.forget_senders();
@@ -68,7 +71,7 @@ void catch_up::append(const past& what) {
       log_.append_noop(epoch, std::get<order_noop>(item).dead);
     }
   }
-  if (is_stored_) log_.store_upto(my_.log.end());
+  log_.store_upto(stored_.value_or(my_.log.end()));
   log_.apply_past();
 }
 

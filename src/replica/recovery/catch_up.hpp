@@ -2,6 +2,7 @@
 // join (again). The owner finds and brings them; here they become the log with which this member joins.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -23,8 +24,9 @@ class catch_up {
       : my_(my), out_(out), log_(log), commits_(commits), recorder_(recorder), joining_(joining) {}
 
   /// This member is to found the group, and its own file has more than its application: that comes first.
-  /// `upto`, `lender`: see `bring_history`.
-  void begin_here(const recovered_position& upto = {}, const std::string& lender = {});
+  /// `upto`, `lender`: see `bring_history`. With `upto`, only the entries up to `stored` are delivered at
+  /// once.
+  void begin_here(const recovered_position& upto = {}, const std::string& lender = {}, position_t stored = 0);
   /// A history file of another member could help this one.
   [[nodiscard]] bool is_possible() const;
   /// A joiner lacks more than the others have in memory. `text` says so: the farewell, if nobody has a file.
@@ -55,9 +57,9 @@ class catch_up {
   joining& joining_;
 
   bool is_under_way_ = false;
-  bool is_stored_ = true;  ///< all that comes
-  view_ptr known_;         ///< the newest committed view before that
-  std::string text_;       ///< empty: out of its own file
+  std::optional<position_t> stored_;  ///< nothing: all that comes
+  view_ptr known_;                    ///< the newest committed view before that
+  std::string text_;                  ///< empty: out of its own file
 };
 
 }  // namespace hauberk::replica

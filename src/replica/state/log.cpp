@@ -6,6 +6,18 @@
 #include "base/assert.hpp"
 
 namespace hauberk::replica {
+namespace {
+
+/// Without short texts, and lists that have a small bound.
+std::uint64_t memory_of(const view& what) {
+  std::uint64_t bytes = sizeof(view) + what.removed.size() * sizeof(removal) + what.policy.text.size() +
+                        what.policy.prepared.size();
+  for (const member& one : what.members) bytes += sizeof(member) + one.card.size();
+  for (const ban& one : what.bans) bytes += sizeof(ban) + one.text.size();
+  return bytes;
+}
+
+}  // namespace
 
 void log::reset(position_t start, epoch_t base_epoch) {
   *this = log(large_bytes_);
@@ -38,7 +50,16 @@ void log::append_view(epoch_t epoch, view_ptr what) {
   made.epoch = epoch;
   made.what = kind::view;
   append(std::move(made));
+  view_bytes_ += memory_of(*what);
   views_.emplace(end(), std::move(what));
+}
+
+void log::forget_view(position_t at) {
+  if (const auto gone = views_.extract(at)) view_bytes_ -= memory_of(*gone.mapped());
+}
+
+std::uint64_t log::memory_at(position_t at) const {
+  return bytes_at(at) + (this->at(at).what == kind::view ? memory_of(*view_at(at)) : 0);
 }
 
 void log::append_noop(epoch_t epoch, std::vector<seat_id> dead) {
@@ -54,14 +75,14 @@ entry log::pop_back() {
   entry out = entries_.pop_back();
   bytes_ -= entry_bytes + out.payload.size();
   if (!boundaries_.empty() && boundaries_.back().first == at) boundaries_.pop_back();
-  views_.erase(at);
+  forget_view(at);
   noops_.erase(at);
   large_.erase(at);
   return out;
 }
 
 void log::forget_notes_of_first() {
-  views_.erase(start_);
+  forget_view(start_);
   noops_.erase(start_);
   large_.erase(start_);
   if (!boundaries_.empty() && boundaries_.front().first == start_) boundaries_.pop_front();

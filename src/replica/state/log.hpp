@@ -101,6 +101,9 @@ class log {
   [[nodiscard]] std::uint64_t bytes_at(position_t at) const {
     return entry_bytes + this->at(at).payload.size();
   }
+  /// The same with the views. Only the window for history counts those, so they never hold up an entry.
+  [[nodiscard]] std::uint64_t memory() const { return bytes_ + view_bytes_; }
+  [[nodiscard]] std::uint64_t memory_at(position_t at) const;
   /// The largest of the large payloads from `first` on; 0 = there is none.
   [[nodiscard]] std::uint64_t large_from(position_t first) const;
 
@@ -114,6 +117,7 @@ class log {
   void note_epoch(epoch_t epoch);
   void note_large(position_t at, std::uint64_t bytes);
   void forget_notes_of_first();
+  void forget_view(position_t at);
 
   std::uint64_t large_bytes_;
   position_t start_ = 1;
@@ -123,7 +127,7 @@ class log {
   std::map<position_t, view_ptr> views_;
   std::map<position_t, std::vector<seat_id>> noops_;
   std::map<position_t, std::uint64_t> large_;
-  std::uint64_t bytes_ = 0;
+  std::uint64_t bytes_ = 0, view_bytes_ = 0;
 };
 
 }  // namespace hauberk::replica

@@ -32,6 +32,10 @@ class bounds final : public oracle {
       fail(who.name + " keeps " + std::to_string(now.window_bytes) + " bytes, at most " +
            std::to_string(log) + " and the senders' windows are allowed");
     }
+    // Senders' windows do not count for a node that reads a history file, as after a restart.
+    if (now.as == replica::role::joiner && now.window_bytes - now.pool_bytes > log + 2 * oversize)
+      fail(who.name + " has " + std::to_string(now.window_bytes) + " bytes in its log before it has joined");
+    if (now.view_number != who.status.view_number) check_views(who, now, log);
     // The leader announces a little more than a follower holds; what it announced and lost comes on top.
     const std::uint64_t announced =
         std::clamp<std::uint64_t>(limits_.window_bytes / 8 / replica::log::entry_bytes, 1024, 256 * 1024);
@@ -51,6 +55,17 @@ class bounds final : public oracle {
   void handle_calm(duration patience) override { patience_ = patience; }
 
  private:
+  /// Those that all members have, and its own application, too.
+  void check_views(const witness& who, const replica::status& now, std::uint64_t most) const {
+    std::uint64_t bytes = 0;
+    const auto last = std::min<position_t>({now.stable, now.delivered, seen_.log.size()});
+    for (position_t at = std::max<position_t>(now.log_start, 1); at <= last; ++at) {
+      if (const replica::view_ptr& view = seen_.log[at - 1].view)
+        bytes += sizeof(replica::view) + view->removed.size() * sizeof(replica::removal);
+    }
+    if (bytes > most) fail(who.name + " keeps " + std::to_string(bytes) + " bytes of views");
+  }
+
   /// Processes and seats that ever were; of each a replica remembers one of everything at most. Events that
   /// are not entries of the log are about tickets, fences and being primary.
   void check_counts(const witness& who, const replica::status& now) const {
