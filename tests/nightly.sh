@@ -157,7 +157,7 @@ faults_on_11_8() {  # K/N
     position-file unread-tables alter-crash nonblocking nonblocking-crash nonblocking-kinds table-locks
     nonblocking-children nonblocking-outvoted nonblocking-joiner
     full-tmpdir bulk-insert one-row mixed-work special-tables gtids source-gtids source-settings
-    history-as-binlog true-states lag verdict revoke shipped-options shutdown renamed arbitrated behind-history large-transaction)
+    history-as-binlog true-states lag verdict revoke shipped-options shutdown renamed arbitrated behind-history large-transaction keys)
   make_archive
   for name in $(printf '%s\n' "${chosen[@]}" | share_of "$1"); do
     tests/platforms/debian13.sh fault "$archive" "$name" || failed+=("$name")
@@ -217,7 +217,7 @@ done < <(grep -v '^#' tests/upgrade/released)
 shares mariadb-faults 8 faults
 for part in cuts durable machines switch tools options; do step mariadb-$part "servers $part"; done
 shares mariadb-suites-all 2 "suites all"
-step mariadb-suites-three "suites three"
+for part in three single; do step mariadb-suites-$part "suites $part"; done
 shares mariadb-suites-big 2 "suites big"
 for debian in 12 13; do step booted-$debian "tests/mariadb/run.sh booted $debian"; done
 minutes="--minutes ${HAUBERK_CHAOS_MINUTES:-15}"

@@ -2,6 +2,7 @@
 import argparse, pathlib, signal, sys
 
 import faults, faults.absence, faults.copying, faults.divergence, faults.fragments, faults.leaving, faults.pressure, faults.security
+import faults.keys
 import faults.lag
 import faults.large
 import faults.leases

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # MariaDB's own test suites for its clusters, with a provider of ours, compared with what Galera's gets on such a machine
 # (suites/reference.tsv: test, result, milliseconds).
-#   tests/mariadb/suites.sh PROVIDER quick | all [K/N] | three | big [K/N] | TEST…      for example  … galera.galera_bf_abort
-# `all`: those with two servers; `three`: with three or more; `big`: the long ones (suites/big.tsv).
+#   tests/mariadb/suites.sh PROVIDER quick | all [K/N] | three | single | big [K/N] | TEST…      for example  … galera.galera_bf_abort
+# `all`: those with two servers; `three`: with three or more; `single`: the suites wsrep and wsrep_info;
+# `big`: the long ones (suites/big.tsv).
 # K/N takes each Nth of the tests in the table, from the Kth on.
 # `quick` is what continuous integration runs: suites/quick.txt. Fails if a test fails that passes with Galera's,
 # unless suites/differs.tsv says why it has to.
@@ -18,6 +19,7 @@ case ${1:-all} in
   quick) mapfile -t tests < "$suites/quick.txt" ;;
   all) tests=(--suite=galera,galera_sr) ;;
   three) tests=("--suite=galera_3nodes,galera_3nodes_sr") ;;
+  single) tests=("--suite=wsrep,wsrep_info") ;;
   big)
     reference=$suites/big.tsv
     mapfile -t tests < <(echo --big-test; cut -f 1 "$reference" | cut -d @ -f 1 | sort -u) ;;

@@ -70,6 +70,7 @@ if [ ! -d "$folder" ]; then
     { tail -n 20 "$folder.log" >&2; exit 1; }
   printf '#!/bin/sh\nexit 101\n' >"$folder.part/usr/sbin/policy-rc.d"  # packages start no service there
   chmod +x "$folder.part/usr/sbin/policy-rc.d"
+  sed -i 'p; s/ trixie /-security trixie-security /' "$folder.part/etc/apt/sources.list"  # MariaDB's releases
   echo force-unsafe-io >"$folder.part/etc/dpkg/dpkg.cfg.d/hauberk"
   mv "$folder.part" "$folder"
 fi

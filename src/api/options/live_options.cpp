@@ -127,7 +127,7 @@ result<void> live_options::change(const engine::wish& wanted, engine::engine& of
                                   std::chrono::milliseconds timeout) {
   auto all = sort_changes(wanted);
   if (!all) return all.error();
-  bool watches = false;
+  bool watches = false, ends_split_brain = false;
   if (!all->of_node.empty()) {
     const std::lock_guard hold(changing_);
     const auto checked = own_with(*all, of);
@@ -135,10 +135,13 @@ result<void> live_options::change(const engine::wish& wanted, engine::engine& of
     watches = all->kinds.contains(change_kind::watch) && checked->inside().watches_files;
     if (checked->inside().ignores_split_brain && !own_.inside().ignores_split_brain && of.common().is_durable)
       all->of_group.emplace_back("pc.durable", "no");
+    ends_split_brain = own_.inside().ignores_split_brain && !checked->inside().ignores_split_brain;
   }
   if (auto possible = check_encrypted(*all, watches, of); !possible) return possible;
+  // Until then this node would refuse pc.durable=yes.
+  if (auto done = ends_split_brain ? change_own(*all, of) : result<void>(); !done) return done;
   if (auto done = change_security(*all, of, timeout); !done) return done;
-  if (auto done = change_own(*all, of); !done) return done;
+  if (auto done = ends_split_brain ? result<void>() : change_own(*all, of); !done) return done;
   if (all->is_isolated) of.set_isolated(*all->is_isolated);
   if (all->weight)
     if (auto done = change_weight(*all->weight, of, timeout); !done) return done;

@@ -71,10 +71,9 @@ void clients::add_key(abi::handle& handle, std::span<const abi::buffer> parts, a
 void clients::add_data(abi::handle& handle, const abi::buffer& data) {
   if (handle.ours == nullptr) handle.ours = of_.running.obtain(handle.transaction).get();
   write_set& content = own(handle)->content;
-  const bool was_small = content.size() < write_set::large_bytes;
-  content.add(data.bytes, data.size);
-  const auto in = was_small && content.size() >= write_set::large_bytes ? of_.out.to() : nullptr;
+  const auto in = content.becomes_large_by(data.size) ? of_.out.to() : nullptr;
   if (in && may_use_files(*in)) content.move_to_file(option_of(*in, "gcache.dir"));
+  content.add(data.bytes, data.size);
 }
 
 void clients::describe(const transaction& one, abi::meta& about) const {

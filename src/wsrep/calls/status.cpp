@@ -66,9 +66,7 @@ status_list::status_list(const node& of) {
 
 void status_list::add_state(const node& of, const group* in, const metrics& measured) {
   const local_state shown = state_of(of, in, measured);
-  std::uint32_t protocol = protocol_max;
-  for (const server_card& one : of.ask(&views::shown).members)
-    if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
+  const std::uint32_t protocol = of.host.protocol();
   add("local_state", static_cast<std::uint64_t>(shown));
   add("local_state_comment", words_of(of, shown));
   add("hauberk_lag_seconds", metric_of(in, "hauberk_lag_seconds"));

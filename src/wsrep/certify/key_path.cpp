@@ -36,7 +36,7 @@ void key_paths::add(std::span<const abi::buffer> parts, abi::key_type how) {
   std::uint64_t path = 0;
   for (std::size_t i = 0; i < parts.size(); ++i) {
     path = hash_part(path, parts[i].bytes, parts[i].size);
-    const touched one{path, i + 1 == parts.size() ? how : abi::reference};
+    const touched one{path, i + 1 == parts.size() ? how : abi::reference, i == 1};
     // Rows of one table come one after the other: its name and its database's were said just before.
     const auto near = all_.end() - std::min<std::ptrdiff_t>(std::ssize(all_), 3);
     const auto covers = [&](const touched& other) { return other.path == path && other.how >= one.how; };

@@ -17,6 +17,7 @@ namespace hauberk::wsrep {
 struct touched {
   std::uint64_t path;
   abi::key_type how;
+  bool is_table = false;
 };
 
 class key_paths {

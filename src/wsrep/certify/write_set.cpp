@@ -19,9 +19,15 @@ constexpr std::size_t head_bytes = 1 + length_bytes;
 
 write_set::write_set() : bytes_(head_bytes, '\0') {}
 
+// One large piece would else be in memory as a whole.
 void write_set::add(const void* data, std::size_t size) {
-  bytes_.append(static_cast<const char*>(data), size);
-  flush();
+  constexpr std::size_t piece_bytes = 1U << 20U;
+  const std::string_view bytes(static_cast<const char*>(data), size);
+  for (std::size_t at = 0; at < size; at += piece_bytes) {
+    bytes_.append(bytes.substr(at, piece_bytes));
+    flush();
+    if (file_) file_->page_out();
+  }
 }
 
 void write_set::move_to_file(const std::string& folder) {
@@ -32,10 +38,7 @@ void write_set::move_to_file(const std::string& folder) {
 
 void write_set::flush() {
   if (!file_) return;
-  file_->write(file_->bytes().size(), bytes_) ? bytes_.clear() : move_to_memory();
-}
-
-void write_set::move_to_memory() {
+  if (file_->append(bytes_)) return bytes_.clear();
   bytes_.insert(0, file_->bytes());
   file_.reset();
 }
@@ -55,8 +58,7 @@ void write_set::seal(wire::Message& rest) {
   std::size_t size = data_ends_ - head_bytes;
   for (std::size_t i = 1; i <= length_bytes; ++i, size >>= 7U)
     head.at(i) = static_cast<char>((size & 0x7fU) | (i < length_bytes ? 0x80U : 0U));
-  if (file_ && !file_->write(0, {head.data(), head.size()})) move_to_memory();
-  if (!file_) std::ranges::copy(head, bytes_.begin());
+  std::ranges::copy(head, file_ ? file_->data() : bytes_.data());
   for (const touched& one : keys.merged()) {
     switch (one.how) {
       case abi::shared:

@@ -25,6 +25,9 @@ class write_set {
   void add(const void* data, std::size_t size);
   /// From this size on it is worth a file.
   static constexpr std::size_t large_bytes = 16U << 20U;
+  [[nodiscard]] bool becomes_large_by(std::size_t bytes) const {
+    return size() < large_bytes && size() + bytes >= large_bytes;
+  }
   /// It goes on in a file in that folder, for as long as that works.
   void move_to_file(const std::string& folder);
   /// Nothing of it is left, but for the memory.
@@ -41,7 +44,6 @@ class write_set {
  private:
   [[nodiscard]] std::string_view all() const noexcept { return file_ ? file_->bytes() : bytes_; }
   void flush();
-  void move_to_memory();
 
   std::string bytes_;  // with a file, only on their way there
   std::unique_ptr<os::scratch_file> file_;

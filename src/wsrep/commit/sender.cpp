@@ -72,6 +72,11 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
   last.set_seen(committed_.passed());
   if (of != nullptr && of->is_aborted) return error(errc::interrupted, "it was aborted");
   if (of != nullptr && blocker_of(*of) != 0) return error(errc::window_full, "its table is closed");
+  // Its keys of rows may not match those of other transactions, so it takes its tables as a whole.
+  if (of != nullptr && (of->flags & abi::isolated) == 0 && of->id < first_with_new_keys_) {
+    for (const touched& key : content.keys.merged())
+      if (key.is_table) last.add_exclusive(key.path);
+  }
   last.set_lapses(lapses_);
   refusals.tell(last);
   streams.tell(last);

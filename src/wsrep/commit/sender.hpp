@@ -50,6 +50,12 @@ class sender {
   /// before that counts.
   [[nodiscard]] bool has_quorum_to_leave() const;
 
+  /// The server uses another version of its protocol from now on, and may give rows other keys.
+  void note_new_protocol() {
+    if (names_.next_query_id != nullptr)
+      first_with_new_keys_ = static_cast<std::uint64_t>(*names_.next_query_id);
+  }
+
   /// Sends it, and waits only while too much is under way, in a hiccup, and for closed tables. Its fate comes
   /// through `take` or `lose`.
   abi::status send(const std::shared_ptr<transaction>& one);
@@ -112,7 +118,8 @@ class sender {
   os::mutex sending_;  // the order of `seen` is that of the messages
   cookie_t numbers_ = 0;
   std::atomic<std::uint32_t> lapses_{0};
-  bool takes_parts_ = true;  // under `sending_`, as the next
+  std::atomic<std::uint64_t> first_with_new_keys_{0};  // the id of a transaction
+  bool takes_parts_ = true;                            // under `sending_`, as the next
   std::atomic<std::uint64_t> part_refusals_{0};
   std::atomic<std::uint64_t> delay_round_{0};
   mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits

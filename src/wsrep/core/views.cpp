@@ -207,6 +207,8 @@ void views::begin_view(const view& now, bool is_own, const surroundings& around)
   common_.add(effect::pass{stay_.before_view + 1, now.start - 1});
   if (is_told(now) || configuration_ == 0) configuration_ = now.number;
   history_ = now.history;
+  // Where a member joins, all transactions on their way are sent again, and so can follow a new protocol.
+  if (!now.joined.empty()) protocol_ = common_protocol(sorted_cards(now));
   // It drops fragments, and so changes the tables. Their server may be forced, and commit them without this
   // view.
   if (may_have_parts() && !(now.lost.empty() && now.evicted.empty())) last_message_ = now.start;
@@ -220,6 +222,7 @@ void views::begin_view(const view& now, bool is_own, const surroundings& around)
 // all transactions that are sent in parts. So it is shown another one in between. After a copy the one before
 // is the donor's, of which only this is known: it lacks this server.
 void views::show(view_image image, bool has_quorum) {
+  image.protocol = protocol_;
   const std::set<uuid> servers = servers_in(image.members);
   const bool may_be_donors = std::exchange(stay_.has_donors_view, false) && !servers.contains(own_.server);
   if ((std::exchange(stay_.shown, servers) == servers || may_be_donors) &&

@@ -126,6 +126,7 @@ class views {
   std::uint64_t configuration_ =
       0;  // `wsrep_cluster_conf_id`: the number of the last view with other members
   cluster cluster_;
+  std::uint32_t protocol_ = 0;   // see `view_image`
   position_t last_message_ = 0;  // before this stay; or a later view that counts as one
   bool has_had_parts_ = false;   // since this process began
 };

@@ -281,8 +281,9 @@ void data_folder::save(const wire::Checkpoint& checkpoint) {
     return;
   }
   if (std::exchange(has_warned_, true)) return;
-  host_.log(log_level::warning, checkpoints.path() + " cannot be written: " + os::last_cause() +
-                                    ". A crash of all servers may lose commits that no tables have on disk");
+  host_.log(log_level::warning,
+            checkpoints.path() + " cannot be written: " + os::last_cause() +
+                ". With pc.durable=no, a crash of all servers may lose commits that no tables have on disk");
 }
 
 void data_folder::await_threads() {

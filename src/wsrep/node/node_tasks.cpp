@@ -87,10 +87,12 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
     if (!keep([&](folder_state& data) { return data.rest(before.position); })) return false;
     host.rest(before);
   }
+  const std::uint32_t protocol = host.protocol();
   if (!host.show(image, applier)) {
     fail("the server did not accept a view");
     return false;
   }
+  if (host.protocol() != protocol) out.note_new_protocol();
   folder.expect_other_tables();  // they are open now, also those of a founder that was never introduced
   if (image.status != abi::primary) return true;
   if (!life().is_leaving() && !has_failed()) folder.end_leaving();

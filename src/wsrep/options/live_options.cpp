@@ -208,6 +208,7 @@ result<void> live_options::set(std::string_view assignments, group& in) {
   std::string of_group;
   std::map<std::string, std::string> own;
   std::vector<std::string> evicted;
+  bool restores_durability = false;
   struct lasting_change {
     std::string key, before, wanted;
   };
@@ -218,7 +219,9 @@ result<void> live_options::set(std::string_view assignments, group& in) {
       std::ranges::any_of(all, [](const auto& one) { return one.first == "group.name"; });
   for (const auto& [key, value] : all) {
     if (is_whole_line && std::ranges::count(keys_of_one_start, key) != 0) continue;
-    if (key == "evs.evict") {
+    if (is_whole_line && key == "pc.durable" && is_true(value)) {
+      restores_durability = true;
+    } else if (key == "evs.evict") {
       evicted.push_back(value);
     } else if (key == "pc.bootstrap" && is_true(value) && in.wait_primary(0ms)) {
       continue;  // scripts say it to be sure
@@ -237,6 +240,8 @@ result<void> live_options::set(std::string_view assignments, group& in) {
     if (now && *now != one.before) lasting_[one.key] = one.wanted;
   }
   if (!changed) return changed;
+  // It fails, and the log says so, until the line is back at the last server that has pc.ignore_sb.
+  if (restores_durability) static_cast<void>(in.set_options("pc.durable=yes"));
   {
     const std::lock_guard hold(mutex_);
     for (auto& [key, value] : own) own_[key] = std::move(value);

@@ -1,4 +1,5 @@
-// A file without a name that is read as memory, which the kernel can drop.
+// Memory that grows at one address, and moves to a file without a name on the way. The kernel can drop what
+// has moved. Where the disk fails, the bytes stay in memory.
 #pragma once
 
 #include <cstddef>
@@ -10,23 +11,32 @@ namespace hauberk::wsrep::os {
 
 class scratch_file {
  public:
-  /// Null where the disk refuses.
+  /// Null where the system refuses.
   [[nodiscard]] static std::unique_ptr<scratch_file> make_in(const std::string& folder);
-  scratch_file(int file, void* memory) : file_(file), memory_(memory) {}
+  scratch_file(int file, void* memory) : file_(file), memory_(static_cast<char*>(memory)) {}
   scratch_file(const scratch_file&) = delete;
   scratch_file& operator=(const scratch_file&) = delete;
   ~scratch_file();
 
-  /// `at` is at most its size. False: the volume is short of room, or fails, and the size is as before.
-  [[nodiscard]] bool write(std::size_t at, std::string_view bytes);
+  /// False, and nothing is done, beyond 2 GiB.
+  [[nodiscard]] bool append(std::string_view bytes);
+  /// Moves whole stretches to the file, and waits for the disk. They can no longer be changed or cut.
+  void page_out();
   /// To no more than its size.
   void cut(std::size_t size) { size_ = size; }
-  [[nodiscard]] std::string_view bytes() const { return {static_cast<const char*>(memory_), size_}; }
+  /// The first page never moves, so it can always be changed.
+  [[nodiscard]] char* data() { return memory_; }
+  [[nodiscard]] std::string_view bytes() const { return {memory_, size_}; }
 
  private:
+  static constexpr std::size_t head_bytes = 64U << 10U;  // whole pages on any machine
+  [[nodiscard]] bool move_stretch() const;
+
   const int file_;
-  void* const memory_;
+  char* const memory_;
   std::size_t size_ = 0;
+  std::size_t moved_upto_ = head_bytes;
+  bool has_failed_ = false;
 };
 
 }  // namespace hauberk::wsrep::os

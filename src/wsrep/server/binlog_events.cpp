@@ -75,7 +75,7 @@ std::optional<std::uint64_t> last_commit_in(const std::string& path) {
         type == xid_event && left >= std::ssize(xid) && file.read(xid.data(), std::ssize(xid));
     if (is_commit) left -= std::ssize(xid);
     if (file.ignore(left).gcount() != left) break;
-    if (is_commit) last = little_endian(xid);
+    if (is_commit && std::cmp_less(little_endian(xid), first_query_id)) last = little_endian(xid);
   }
   return last;
 }

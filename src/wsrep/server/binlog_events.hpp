@@ -36,8 +36,12 @@ struct mapped_table {
 /// The server has not closed the newest of them, so it has crashed.
 [[nodiscard]] bool is_binary_log_open(const std::string& index);
 
-/// The XID of the last commit in the files that `index` lists, which in a cluster is its position. Nothing if
-/// they have none, or are encrypted.
+/// The XID of a commit is its position, or else the id of its query, as with `wsrep_on=OFF`. The provider
+/// lets those ids begin here, above all positions.
+inline constexpr std::int64_t first_query_id = std::int64_t{1} << 48U;
+
+/// The position of the last commit of the cluster in the files that `index` lists. Nothing if they have none,
+/// or are encrypted.
 [[nodiscard]] std::optional<std::uint64_t> last_logged_commit(const std::string& index);
 
 }  // namespace hauberk::wsrep

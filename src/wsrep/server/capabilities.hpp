@@ -8,7 +8,5 @@ namespace hauberk::wsrep {
 /// Several writers, certification, parallel applying, replay, isolated changes, pause, causal reads and
 /// marks, incremental sets, and transactions in parts.
 inline constexpr std::uint32_t capabilities = 0x807f;
-/// The newest version of the server's own data that it may speak.
-inline constexpr std::uint32_t protocol_max = 4;
 
 }  // namespace hauberk::wsrep

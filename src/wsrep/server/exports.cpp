@@ -59,6 +59,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want(position_in_tables, "_Z23wsrep_get_SE_checkpointIN5wsrep4gtidEET_v",
        "it needs wsrep_start_position after a crash with wsrep_sst_method=mysqldump");
   want(session_id, "thd_get_thread_id", "a client's DDL and a LOCK TABLES may wait for each other");
+  want(next_query_id, "global_query_id", "you must stop all writes while you upgrade MariaDB");
   want(make_uuid, "my_uuid", "it needs an SST after a crash during an ALTER");
   constexpr const char* no_own_gtid = "it needs wsrep_start_position after a crash with wsrep_gtid_mode";
   want(copy_text, "my_strdup", no_own_gtid);

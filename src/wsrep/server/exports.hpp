@@ -2,6 +2,7 @@
 // do. All of them are looked up here.
 #pragma once
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -116,6 +117,7 @@ struct server_exports {
   const volatile unsigned* binary_log_sync_period = nullptr;
   const void* (*find_variable)(const char* name, std::size_t size) = nullptr;
   void* (*value_of)(const void* variable, void* session, int scope, const text* base) = nullptr;
+  std::atomic<std::int64_t>* next_query_id = nullptr;  ///< a transaction has the id of its first query
   void* (*own_session)() = nullptr;
   unsigned long (*session_id)(const void* session) = nullptr;
   int (*kill_level)(const void* session) = nullptr;

@@ -41,12 +41,6 @@ std::string first_error_in(const std::string& output) {
   return output.substr(at, output.find('\n', at) - at);
 }
 
-/// With these methods the server has opened its tables before it loads the provider.
-bool are_tables_open(const server_exports& names) {
-  const std::string_view method = *names.sst_method == nullptr ? "" : *names.sst_method;
-  return method == "mysqldump" || method == "skip";
-}
-
 // From 3 on InnoDB keeps the locks of what a crash has left open. An applier would wait for them for ever,
 // and so would a shutdown.
 void refuse_forced_recovery(unsigned long level) {
@@ -89,7 +83,8 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
           "options");
     return own_recovery{.position = found, .has_none = !found};
   };
-  if (are_tables_open(names)) {
+  // As with wsrep_sst_method=mysqldump or skip, and at SET GLOBAL wsrep_on=ON.
+  if (names.are_tables_open()) {
     if (const void* const level = names.value(names.variable("innodb_force_recovery")))
       refuse_forced_recovery(*static_cast<const unsigned long*>(level));
     if (names.position_in_tables == nullptr) return {};

@@ -6,6 +6,7 @@
 #include <stdexcept>
 #include <utility>
 
+#include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/capabilities.hpp"
 #include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/option_files.hpp"
@@ -34,7 +35,8 @@ void copy_text(const std::string& from, std::array<char, Size>& to) {
 /// A view and its members in one piece of memory.
 class native_view {
  public:
-  native_view(const view_image& from, const uuid& own) : bytes_(bytes_for(from.members.size())) {
+  native_view(const view_image& from, const uuid& own, std::uint32_t protocol)
+      : bytes_(bytes_for(from.members.size())) {
     auto* head = new (bytes_.data()) abi::view{};
     head->at = from.at.history.is_nil() ? nowhere : to_abi(from.at);
     head->number = from.number == 0 ? abi::no_seqno : static_cast<abi::seqno>(from.number);
@@ -42,7 +44,7 @@ class native_view {
     head->capabilities = capabilities;
     head->own_index = -1;
     head->member_count = static_cast<int>(from.members.size());
-    std::uint32_t protocol = protocol_max;
+    head->protocol = static_cast<int>(protocol);
     for (std::size_t i = 0; i < from.members.size(); ++i) {
       const server_card& one = from.members[i];
       auto* to =
@@ -51,9 +53,7 @@ class native_view {
       copy_text(one.name, to->name);
       copy_text(one.incoming, to->incoming);
       if (one.server == own) head->own_index = static_cast<int>(i);
-      if (one.protocol != 0) protocol = std::min(protocol, one.protocol);
     }
-    head->protocol = static_cast<int>(protocol);
   }
   [[nodiscard]] const abi::view* get() const { return reinterpret_cast<const abi::view*>(bytes_.data()); }
 
@@ -80,16 +80,18 @@ std::optional<recovered_position> from_abi(const abi::gtid& at) noexcept {
 
 server::server(const abi::start& from)
     : card{random_id(), given(from.name), given(from.incoming),
-           std::min(protocol_max, static_cast<std::uint32_t>(std::max(from.protocol, 0))),
-           os::milliseconds_since_1970()},
+           static_cast<std::uint32_t>(std::max(from.protocol, 0)), os::milliseconds_since_1970()},
       address(given(from.address)),
       folder(given(from.folder)),
       options(given(from.options)),
       recovered(from.recovered == nullptr ? std::nullopt : from_abi(*from.recovered)),
       configured(read_configuration(names.option_files)),
       call_(from),
+      protocol_(card.protocol),
       gtids_(folder, checked_exports().gtids,
              [this](log_level level, const std::string& text) { log(level, text); }) {
+  if (names.next_query_id != nullptr && *names.next_query_id < first_query_id)
+    *names.next_query_id += first_query_id;
   card.founds_with = gtids_.founds_with();
   card.encrypts_tables = configured.encrypts_tables();
   card.compares_ddl = can_compare_ddl(names);
@@ -98,10 +100,15 @@ server::server(const abi::start& from)
                                                                : passing::always;
   for (const std::string& line : names.bypasses()) log(log_level::warning, line);
   constexpr unsigned long in_table = 1;
-  if (names.fragment_store != nullptr && std::exchange(*names.fragment_store, in_table) != in_table)
+  if (names.fragment_store != nullptr && *names.fragment_store != in_table) {
+    // At SET GLOBAL wsrep_on=ON the memory of that variable is read-only.
+    if (names.replication.has_started != nullptr && *names.replication.has_started != 0)
+      throw std::runtime_error("with wsrep_sr_store=none this provider can be loaded only at a start");
+    *names.fragment_store = in_table;
     log(log_level::warning,
         "wsrep_sr_store=none is ignored: this server would lose the streamed transactions that are open at "
         "its start");
+  }
   if (names.has_replication_filter().value_or(false))
     log(log_level::warning,
         "this server has replication filters, such as replicate_do_db, and so may skip DDL. While it is a "
@@ -142,13 +149,16 @@ void server::log(const log_line& line) const {
 }
 
 bool server::connected(const view_image& to) const {
-  return call_.connected(call_.server, native_view(to, card.server).get()) == 0;
+  return call_.connected(call_.server, native_view(to, card.server, protocol_).get()) == 0;
 }
 
 bool server::show(const view_image& now, void* applier) const {
   gtids_.before(now);
   lost_streams::begin();
-  if (call_.view(call_.server, applier, native_view(now, card.server).get(), nullptr, 0) != 0) return false;
+  const std::uint32_t protocol = now.protocol == 0 ? protocol_.load() : std::min(now.protocol, card.protocol);
+  if (call_.view(call_.server, applier, native_view(now, card.server, protocol).get(), nullptr, 0) != 0)
+    return false;
+  protocol_ = protocol;
   lost.collect();
   gtids_.after(now);
   return true;
@@ -160,7 +170,7 @@ bool server::open_tables(const recovered_position& at) const {
   if (names.position_in_tables == nullptr || names.ddl.is_debug_build) return false;
   const view_image image{.at = at, .members = {card, server_card::unknown()}};
   gtids_.before(image);
-  return call_.view(call_.server, nullptr, native_view(image, card.server).get(), nullptr, 0) == 0;
+  return call_.view(call_.server, nullptr, native_view(image, card.server, protocol_).get(), nullptr, 0) == 0;
 }
 
 // DDL that is not logged, as after an error, leaves its GTID with the applier. With that MariaDB logs an

@@ -1,6 +1,7 @@
 // The database server that has loaded the provider: what it said at the start, and its functions.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <mutex>
 #include <optional>
@@ -44,6 +45,9 @@ class server {
   /// `wsrep_sst_method`; empty if the server does not tell.
   [[nodiscard]] std::string sst_method() const;
 
+  /// The version of its own protocol that the server was last told to use.
+  [[nodiscard]] std::uint32_t protocol() const { return protocol_; }
+
   void log(log_level level, std::string_view text) const;
   /// A line of the group's.
   void log(const log_line& line) const;
@@ -69,6 +73,7 @@ class server {
   [[nodiscard]] const server_exports& checked_exports() const;
 
   abi::start call_;  // its texts are not ours to keep: they are above
+  mutable std::atomic<std::uint32_t> protocol_;
   mutable gtids gtids_;
   mutable std::once_flag has_looked_;
   mutable const void* gtid_number_ = nullptr;  // the variable

@@ -47,6 +47,13 @@ server_card server_card::of(const member& one) {
   return made;
 }
 
+std::uint32_t common_protocol(const std::vector<server_card>& members) {
+  std::uint32_t lowest = 0;
+  for (const server_card& member : members)
+    if (member.protocol != 0 && (lowest == 0 || member.protocol < lowest)) lowest = member.protocol;
+  return lowest;
+}
+
 std::vector<server_card> sorted_cards(const view& from) {
   std::vector<server_card> made, arbitrators;
   for (const member& one : from.members)

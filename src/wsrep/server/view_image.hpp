@@ -50,7 +50,11 @@ struct view_image {
   std::uint64_t number = 0;
   abi::view_status status = abi::primary;
   std::vector<server_card> members{};
+  std::uint32_t protocol = 0;  ///< the version of the server's own protocol; 0 = unchanged
 };
+
+/// The newest version of the server's protocol that all these members know; 0 if none has named one.
+[[nodiscard]] std::uint32_t common_protocol(const std::vector<server_card>& members);
 
 /// In the order in which each server is shown them.
 [[nodiscard]] std::vector<server_card> sorted_cards(const view& from);

@@ -94,6 +94,14 @@ def long_absence(cluster, given):
         first.restart()
 
 
+def command_line(pid):
+    """Empty if that process has ended."""
+    try:
+        return pathlib.Path(f"/proc/{pid}/cmdline").read_text(errors="replace")
+    except (FileNotFoundError, ProcessLookupError):
+        return ""
+
+
 @fault("broken-copy", "who takes a full copy is killed in the middle, then who gives one: no other server ends, and the copy is made anew")
 def broken_copy(cluster, given):
     third = cluster.servers[2]
@@ -121,8 +129,8 @@ def broken_copy(cluster, given):
     with step("both are back"):
         donor.restart()
         cluster.wait_synced()
-        wait("n3's old script has ended", lambda: not any(
-            str(third.folder).encode() in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes() for pid in cluster.own_processes()))
+        wait("n3's old script has ended",
+             lambda: not any(str(third.folder) in command_line(pid) for pid in cluster.own_processes()))
         third.wipe()
         # Where no service manager ends it, the killed donor's old script keeps a new one waiting.
         third.config = "wsrep_sst_donor=" + next(one.name for one in cluster.servers[:2] if one is not donor)

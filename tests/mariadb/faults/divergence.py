@@ -1,5 +1,6 @@
 # One server that differs from the others in what it says, or in what it has.
 import contextlib
+import re
 import shutil
 import subprocess
 import time
@@ -50,7 +51,8 @@ def lone_ddl(cluster, given):
         leaves_and_returns(cluster, third)
 
 
-@fault("outvoted-files", "all that says in files that a server was outvoted is removed: it takes a full copy all the same")
+@fault("outvoted-files", "all that says in files that a server was outvoted is removed: it does not join"
+       " with its data, and takes a full copy once it is told to give them up")
 def outvoted_files(cluster, given):
     first, _, third = cluster.servers
     with step("n1 creates a table that n3 has already, with another column"):
@@ -65,6 +67,10 @@ def outvoted_files(cluster, given):
             file.unlink()
         history, seqno = third.recover().split(",")[0].split(":")
         (third.folder / "data/grastate.dat").write_text(f"version: 2.1\nuuid: {history}\nseqno: {seqno}\n")
+        third.restart()
+        third.wait_end()
+    with step("the option that its error names gives it a copy"):
+        third.options = re.findall(r"pc\.accept_history=[0-9a-f-]+", third.log())[-1]
         third.restart()
         cluster.wait_synced()
         third.query("SELECT id FROM hauberk.known", sync=True)

@@ -1,11 +1,14 @@
 # A transaction that is much larger than the history.
 import concurrent.futures
+import contextlib
 import os
 import pathlib
 import time
 
+from chaos.system import call
 from faults import fault, load
 from faults.standing_still import anonymous_megabytes
+from faults.volumes import filled, hide_mounts
 from steps import demand, step, wait
 
 MEGABYTES = 200
@@ -132,3 +135,39 @@ def many_changes(cluster, _):
         grown, _ = peaks_during(change, cluster)
         now.note(f"{grown} MiB more in memory")
         demand("none has grown by 64 MiB", max(grown) < 64)
+
+
+@contextlib.contextmanager
+def thin_volume(pool, volume):
+    """It has 4 GiB, and its pool 200 MiB."""
+    hide_mounts()
+    image = pool / "image"
+    with contextlib.ExitStack() as mounts:
+        pool.mkdir()
+        call("mount", "-t", "tmpfs", "-o", "size=200m", "pool", pool)
+        mounts.callback(call, "umount", "--lazy", pool)
+        call("mkfs.ext4", "-q", "-N", "64", "-J", "size=16", "-E", "packed_meta_blocks=1", image, "4G")
+        call("fallocate", "-l", "40M", image)  # the file system's own blocks have their room
+        volume.mkdir()
+        call("mount", "-o", "loop", image, volume)
+        mounts.callback(call, "umount", "--lazy", volume)
+        volume.chmod(0o1777)
+        yield
+
+
+@fault("thin-volume", "a volume accepts writes, and fails them later: no large transaction is only"
+       " in a file there")
+def failing_later(cluster, _):
+    pool, volume = cluster.folder / "pool", cluster.folder / "thin"
+    first = cluster.servers[0]
+    create_table(first)
+    with thin_volume(pool, volume):
+        first.stop()
+        call("mv", first.folder / "data/hauberk.galera.cache", volume)
+        first.options = f"gcache.dir={volume}"
+        first.restart()
+        cluster.wait_synced()
+        with filled([pool]), step("n1 writes it"):
+            _, files = peaks_during(commit_everywhere, cluster)
+            demand(f"only the others have had it in files: {files}", not files[0] and all(files[1:]))
+        cluster.check_equal()

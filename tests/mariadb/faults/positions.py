@@ -496,9 +496,15 @@ def restore_beside_binlog(cluster, given):
     cluster.wait_synced()
     first.query("CREATE TABLE hauberk.plain (v INT)")
     copies = cluster.full_copies()
-    with step("a mere crash costs no copy"):
+    with step("a mere crash costs no copy, also after a commit that is not replicated"):
+        first.query("CREATE TABLE hauberk.local (v INT)")
         first.query("INSERT INTO hauberk.plain VALUES (1)")
         count(third)
+        with third.connect() as client:
+            client.query("SET SESSION wsrep_on=OFF")
+            for _ in range(500):
+                client.query("DO 0")
+            client.query("INSERT INTO hauberk.local VALUES (1)")
         third.kill()
         third.restart()
         cluster.wait_synced()

@@ -64,6 +64,9 @@ def tool(cluster, _):
         refused = subprocess.run(inside, capture_output=True, timeout=30)
         demand("not with the server's folder", refused.returncode == 2)
         nowhere = subprocess.DEVNULL
+        own = cluster.folder / "arbitrator"
+        own.mkdir()
+        arbitrate += ["--options", f"node.state_dir={own}"]
         with subprocess.Popen(arbitrate, stdin=nowhere, stdout=nowhere, stderr=nowhere) as node:
             try:
                 first.wait_synced(3)

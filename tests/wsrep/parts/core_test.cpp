@@ -85,6 +85,25 @@ TEST_F(Core, AServerIsNotSyncedBeforeItHasItsVote) {
   EXPECT_EQ(state_after(next), local_state::synced);
 }
 
+TEST_F(Core, TheServersProtocolIsTheLowestAndChangesWhereAMemberJoins) {
+  join();
+  const auto protocol_after = [&](position_t at, const std::vector<std::uint32_t>& offered, bool admits) {
+    view next = view_of(
+        at, offered.size() == 3 ? std::vector<std::uint8_t>{1, 2, 3} : std::vector<std::uint8_t>{1, 2});
+    for (std::size_t i = 0; i < offered.size(); ++i) {
+      server_card card = server_card::of(next.members[i]);
+      card.protocol = offered[i];
+      next.members[i].card = card.text();
+    }
+    if (!admits) next.left = std::exchange(next.joined, {});
+    one.handle(&views::take_view, next, surroundings());
+    return take<effect::show>().back().image.protocol;
+  };
+  EXPECT_EQ(protocol_after(11, {5, 5, 4}, true), 4U);
+  EXPECT_EQ(protocol_after(12, {5, 5}, false), 4U);
+  EXPECT_EQ(protocol_after(13, {5, 5, 6}, true), 5U);
+}
+
 TEST_F(Core, TheDataOfAServerThatLeavesEndBeforeTheViewWithoutIt) {
   join();
   one.handle(&stays::leave);

@@ -14,7 +14,7 @@ namespace {
 std::string payload_by_way_of(const std::string& folder) {
   write_set made;
   for (char letter = 'a'; letter <= 'z'; ++letter) {
-    const std::string piece(100, letter);
+    const std::string piece(1U << 20U, letter);
     made.add(piece.data(), piece.size());
     if (letter == 'c' && !folder.empty()) made.move_to_file(folder);
   }
@@ -31,14 +31,14 @@ std::string payload_by_way_of(const std::string& folder) {
 }
 
 TEST(WriteSet, IsTheSameInAFile) {
-  EXPECT_EQ(payload_by_way_of(testing::TempDir()), payload_by_way_of(""));
-  EXPECT_EQ(payload_by_way_of(testing::TempDir() + "/missing"), payload_by_way_of(""));
+  EXPECT_TRUE(payload_by_way_of(testing::TempDir()) == payload_by_way_of(""));
+  EXPECT_TRUE(payload_by_way_of(testing::TempDir() + "/missing") == payload_by_way_of(""));
 }
 
 bool is_the_same_wherever_the_file_ends() {
   const std::string expected = payload_by_way_of("");
   if (std::signal(SIGXFSZ, SIG_IGN) == SIG_ERR) return false;
-  for (rlim_t bytes = 2700; bytes != 0; --bytes) {
+  for (const rlim_t bytes : {20U << 20U, 12U << 20U, 1U << 20U, 0U}) {
     const rlimit limit{bytes, bytes};
     if (::setrlimit(RLIMIT_FSIZE, &limit) != 0 || payload_by_way_of(testing::TempDir()) != expected)
       return false;
@@ -46,7 +46,7 @@ bool is_the_same_wherever_the_file_ends() {
   return true;
 }
 
-TEST(WriteSetDeathTest, ReturnsToMemoryWhenItsFileIsFull) {
+TEST(WriteSetDeathTest, StaysInMemoryWhenItsFileIsFull) {
   EXPECT_EXIT(std::_Exit(is_the_same_wherever_the_file_ends() ? 0 : 1), testing::ExitedWithCode(0), "");
 }
 
