@@ -181,7 +181,7 @@ class HAUBERK_API group {
   /// Removes the member called `name` at once. No node with that name can join until `allow`. A member that
   /// still answers is told first. Its application gets a farewell with errc::evicted, this node's name and
   /// `why` (at most 255 bytes). A member that does not answer is removed as soon as it can no longer be
-  /// primary. In a durable group `name` may also be a keeper that is away. Blocks until the view without it
+  /// primary. `name` may also be a former member, or a keeper that is away. Blocks until the view without it
   /// is committed, at most `timeout`. Errors: bad_option (no such member), refused (no voting member with
   /// data would be left, or too many names are banned), not_primary, timed_out (it may still happen), closed.
   result<void> evict(std::string_view name, std::string_view why,

@@ -305,8 +305,9 @@ result<void> group::transfer_leadership(std::string_view name, std::chrono::mill
 
 result<void> group::evict(std::string_view name, std::string_view why, std::chrono::milliseconds timeout) {
   return blocking(impl_, "evict", [&] {
-    const auto make = [name = std::string(name), why = std::string(why)](const replica::view& in) {
-      return engine::evict(in, name, why);
+    const auto make = [name = std::string(name), why = std::string(why),
+                       is_known = impl_->inside().knows(std::string(name))](const replica::view& in) {
+      return engine::evict(in, name, why, is_known);
     };
     return without_words(impl_->inside().change(make, timeout));
   });

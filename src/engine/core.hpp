@@ -96,6 +96,7 @@ class core final : private net::handler {
   void ask(changes::maker_t make, changes::answer_t then);
   /// See `roster::invite`.
   void invite(std::string name);
+  [[nodiscard]] bool knows(const std::string& name) const { return roster_.knows(name); }
   void set_isolated(bool wanted);
   void set_desynced(bool is_desynced);
   void report_problem(std::string text);

@@ -154,6 +154,7 @@ void core::carry_out(replica::bring_history& one) {
     past_.to_file.stop();
     past_.own.note_filled(true);
   }
+  spool_.set_reforming(is_for_founding);
   const bool is_as_planned = past_.own.is_at_rest() && past_.own.kept().end == one.upto;
   const recovered_position here = !is_for_founding ? past_.own.beyond(one.from)
                                   : is_as_planned  ? one.upto

@@ -111,6 +111,7 @@ class engine {
 
   /// The next node of that name is admitted.
   void invite(std::string name) { core_.invite(std::move(name)); }
+  [[nodiscard]] bool knows(const std::string& name) const { return core_.knows(name); }
   /// What strangers may cost and who is allowed, from now on; who has a link and is not allowed any more
   /// loses it.
   void set_entry(entry_rules rules);

@@ -54,6 +54,7 @@ void founding::note_refused(std::uint64_t dial, const error& why) {
 void founding::note_unlinked_group() {
   if (machine_) machine_->handle_unlinked_group();
   const base::duration lasts = 2 * settings_.meshing.retry_max + settings_.replication.suspect_timeout;
+  refused_until_ = strand_.now + lasts;
   if (!strand_.is_primary) strand_.replica->handle_unlinked_group(strand_.now, strand_.now + lasts);
 }
 
@@ -75,7 +76,8 @@ void founding::handle_time() {
   if (!machine_) return;
   if (strand_.replica->newest_view()) return stop();
   const startup::linked_peers linked = links();
-  const auto why = machine_->waits_for(linked);
+  // A running group has refused this node, and the log has its reason. All advice here is for a dead group.
+  const auto why = strand_.now < refused_until_ ? std::nullopt : machine_->waits_for(linked);
   if (!why) trouble_.clear();
   if (strand_.now >= tells_at_) {
     tells_at_ = strand_.now + reminders::period;
@@ -92,7 +94,14 @@ base::time_point founding::next_deadline() const {
 }
 
 std::string founding::trouble() const {
+  if (strand_.now < unadmitted_until_) return "it refuses a node that it may need: " + unadmitted_;
   return trouble_.empty() ? strand_.replica->standing_warning() : trouble_;
+}
+
+// That node dials again within `retry_max`.
+void founding::note_unadmitted(const std::string& refusal) {
+  unadmitted_ = refusal;
+  unadmitted_until_ = strand_.now + settings_.meshing.retry_max + settings_.replication.suspect_timeout;
 }
 
 std::string founding::words_for(const startup::reason& why) const {
@@ -121,7 +130,9 @@ void founding::carry_out(const startup::decision& what) {
   std::string deed = (what.what == go_on ? "going on with history " : "starting a new history ") +
                      to_string(history) + " from position " + std::to_string(from.position);
   // The replica finds its history and position only when it has compared the files.
-  if (what.is_forced && is_keeper_) deed = "going on from the newest history file in reach";
+  if (is_keeper_)
+    deed = what.is_forced ? "going on from the newest history file in reach"
+                          : "going on from the history files, once a quorum of the keepers is there";
   settings_.log(settings_.intent == startup::intent::force ? base::level::warning : base::level::info,
                 deed + (what.is_forced ? ", by force: " + fate_of_newer +
                                              ", and members that still run are no longer the group"

@@ -37,6 +37,8 @@ class founding {
   void note_refused(std::uint64_t dial, const error& why);
   /// The refusal was for the policy, and came from a member of a group with a quorum.
   void note_unlinked_group();
+  /// This node has refused a peer that it does not know.
+  void note_unadmitted(const std::string& refusal);
   void note_failed(std::uint64_t dial, net::dial_failure why);
   void note_link(const uuid& process, const std::string& name);
   void hear(const uuid& process, const replica::envelope& said);
@@ -54,6 +56,8 @@ class founding {
   std::function<position_t()> deliver_file_;
   std::string trouble_;
   base::time_point tells_at_ = base::never;  // why it waits
+  base::time_point refused_until_{}, unadmitted_until_{};
+  std::string unadmitted_;
 };
 
 }  // namespace hauberk::engine

@@ -259,7 +259,7 @@ void core::handle(link_worn& one) {
 void core::handle(link_down& one) {
   connections_.remove(one.id);
   matrix_.remove(one.id);
-  roster_.remove_link(one.id);
+  roster_.remove_link(strand_.now, one.id);
   if (visitors_.remove(one.id) || strand_.is_out) return;
   has_new_troubles_ = true;
   const link::down& end = one.why;
@@ -269,16 +269,21 @@ void core::handle(link_down& one) {
       std::ranges::find(doubts, end.failed) != doubts.end())
     anchors_.look_at_files();
   const bool will_follow = policy_.is_settled_by_following(end.told);
-  if (!end.told.text.empty()) policy_.hear(end.told);
+  const bool is_dialled = one.dial != 0;
+  if (!end.told.text.empty()) policy_.hear(end.told, is_dialled);
+  const bool is_refused = end.failed == tls::check::parameters || end.failed == tls::check::by_peer;
+  const bool has_failed_handshake =
+      is_refused && !end.was_up && end.why.code != errc::bad_certificate && end.told == mesh::told_policy();
+  if (is_dialled && has_failed_handshake) policy_.try_other_policy();
   if (end.was_up) {
     link_log_.note_end(end);
     strand_.mesh->handle_down(strand_.now, one.id, end.why);
     drain_mesh();
     return;
   }
-  const bool is_dialled = one.dial != 0;
   if (!is_dialled && is_own_address) return;
   will_follow ? link_log_.note_other_timing(end) : link_log_.note_refusal(is_dialled, end);
+  if (!is_dialled && end.failed == tls::check::not_allowed) founding_.note_unadmitted(end.why.text);
   if (!is_dialled) return;
   if (!end.secret_digest.empty()) roster_.expect(strand_.now, end.secret_digest);
   if (end.told.is_member) founding_.note_unlinked_group();

@@ -73,7 +73,7 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
                    }),
       link_log_(settings, strand, numbers),
       reminders_(settings, strand),
-      revocations_(settings, strand, guard, links_, connections_, link_log_),
+      revocations_(settings, strand, guard, links_, connections_, link_log_, changes_),
       flapping_(settings.losses_max),
       broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
       streams_(
@@ -103,7 +103,10 @@ past_sink core::sink_of_replica() {
             if (of) past_.own.take_brought(what, of, before);
             return strand_.replica->handle_past(strand_.now, what);
           },
-          [this](const uuid& history) { strand_.replica->handle_past_end(strand_.now, history); }};
+          [this](const uuid& history) {
+            spool_.set_reforming(false);
+            strand_.replica->handle_past_end(strand_.now, history);
+          }};
 }
 
 past_sink core::sink_of_file() {

@@ -184,6 +184,7 @@ struct lists {
 /// Asks for one of them.
 struct list_request {
   std::string issuer;
+  bool takes_long = true;  ///< above 1 MiB
 
   bool operator==(const list_request&) const = default;
 };

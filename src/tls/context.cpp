@@ -258,6 +258,17 @@ std::string_view signature_by(const EVP_PKEY* key) {
   return {};
 }
 
+result<void> check_chain_size(const settings& from, const material& read) {
+  constexpr long framing_bytes = 8;
+  long bytes = i2d_X509(read.own.get(), nullptr) + framing_bytes;
+  for (const x509_ptr& issuer : read.intermediates) bytes += i2d_X509(issuer.get(), nullptr) + framing_bytes;
+  if (bytes <= chain_bytes_max) return {};
+  return in_option(errc::bad_certificate, "socket.ssl_cert", from.cert_file,
+                   "its chain of " + std::to_string(read.intermediates.size() + 1) +
+                       " certificates has more than the 64 KiB that peers accept: keep only this node's "
+                       "certificate and its intermediate CAs there");
+}
+
 /// Lists that our key cannot serve are a mistake that would show only at the peer.
 result<void> check_key_type(const settings& from, const material& read, const algorithms& spoken) {
   const auto without_digest = [](std::string_view name) { return name.substr(0, name.find("_sha")); };
@@ -322,6 +333,7 @@ result<context> context::load(const settings& from, std::int64_t now, const base
   if (auto good = check_own_chain(from, *read, made->own, now, store.get(), !chosen.all.empty()); !good)
     return good.error();
   if (auto good = check_key_type(from, *read, *spoken); !good) return good.error();
+  if (auto good = check_chain_size(from, *read); !good) return good.error();
 
   const ssl_ctx_ptr scratch(SSL_CTX_new(TLS_method()));
   HAUBERK_ASSERT(scratch != nullptr, "out of memory");

@@ -387,6 +387,7 @@ void put(Frame& frame, const mesh::lists& what) {
 
 void put(Frame& frame, const mesh::list_request& what) {
   frame.mutable_list_request()->set_issuer(what.issuer);
+  frame.mutable_list_request()->set_takes_long(what.takes_long);
 }
 
 void put(Frame& frame, const mesh::list_answer&) { frame.mutable_list_answer(); }
@@ -394,7 +395,7 @@ void put(Frame& frame, const mesh::list_answer&) { frame.mutable_list_answer(); 
 mesh::lists take(taker& with, const Lists& from) { return {take_lists(with, from.in_force())}; }
 
 mesh::list_request take(taker& with, const ListRequest& from) {
-  return {with.sha256("the issuer of a revocation list", from.issuer())};
+  return {with.sha256("the issuer of a revocation list", from.issuer()), from.takes_long()};
 }
 
 // ---- streams ----

@@ -100,6 +100,8 @@ with three_members(TOOL) as members:
     members.await_all_well()
     for line in ("INSERT INTO t VALUES (random())", "DELETE FROM hauberk", "COMMIT",
                  "CREATE TABLE temp.u (i)", "INSERT INTO t VALUES (0); nonsense", "SELECT 1; DELETE FROM t",
+                 "CREATE TABLE s (i INTEGER PRIMARY KEY AUTOINCREMENT); INSERT INTO s VALUES (NULL); "
+                 f"UPDATE sqlite_sequence SET seq = {2 ** 63 - 1}; INSERT INTO s VALUES (NULL)",
                  f"INSERT INTO t (rowid, i) VALUES ({2 ** 63 - 1}, 0)"):
         expect(members.ask("b", line), "error: ")
     assert members.ask("c", ALL_ROWS) == "ok -1"

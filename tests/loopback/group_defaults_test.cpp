@@ -114,6 +114,28 @@ TEST_F(GroupDefaults, NodesThatMissedASwitchFollowIt) {
   EXPECT_TRUE(has_keepers(3));
 }
 
+TEST_F(GroupDefaults, AFormerMemberRejoinsWhateverThePolicyHasDone) {
+  common_ = "socket.ssl_cipher=TLS_AES_128_GCM_SHA256; ";
+  form({"db1", "db2", "db3", "db4"});
+  const auto change_while_away = [&](const char* before, const char* meanwhile) {
+    ASSERT_TRUE(at("db1")->change_policy(before));
+    stop("db3");
+    ASSERT_TRUE(at("db1")->change_policy(meanwhile));
+    start_again("db3");
+    ASSERT_TRUE(has_keepers(4));
+  };
+  change_while_away("socket.ssl_compression=zstd", "socket.ssl_compression=none");
+  change_while_away("socket.ssl_compression=zstd", "socket.ssl_compression=lz4; gcs.fc_policy=demote");
+  change_while_away("socket.ssl_cipher=TLS_CHACHA20_POLY1305_SHA256",
+                    "socket.ssl_cipher=TLS_AES_128_GCM_SHA256");
+  EXPECT_EQ(*at("db3")->get_option("gcs.fc_policy"), "demote");
+
+  stop("db3");
+  restart("db3", "socket.ssl_compression=zstd");
+  EXPECT_TRUE(has_said("policy differs: socket.ssl_compression is zstd"));
+  EXPECT_FALSE(at("db3")->wait_primary(2s)) << "an option that was edited still counts";
+}
+
 TEST_F(GroupDefaults, AGroupThatIsSwitchedOffStaysSoWhileAMemberHasSeenThat) {
   common_ = brief;
   form({"db1", "db2"});
@@ -172,6 +194,18 @@ TEST_F(GroupDefaults, TwoKeepersBecomeOneAfterAnEviction) {
   stop("db2");
   ASSERT_TRUE(has_keepers(1));
   EXPECT_EQ(write("db1", 1).size(), 1U);
+}
+
+TEST_F(GroupDefaults, ANodeThatHasLeftCanBeEvicted) {
+  form({"db1", "db2", "db3", "db4"});
+  ASSERT_TRUE(has_keepers(4));
+  stop("db4");
+  ASSERT_TRUE(has_keepers(3));
+  EXPECT_EQ(at("db1")->evict("db5", "a typo").error().code, errc::bad_option);
+  ASSERT_TRUE(at("db1")->evict("db4", "retired"));
+  restart("db4");
+  ASSERT_TRUE(at("db4").log().wait_farewell());
+  EXPECT_EQ(at("db4").log().end()->reason, errc::evicted);
 }
 
 TEST_F(GroupDefaults, AProgramWithoutAPositionComesBackAfterItsFileHasWrapped) {

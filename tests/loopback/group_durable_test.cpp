@@ -66,7 +66,10 @@ TEST_F(GroupDurable, AFileThatWasDeletedIsMadeAgainWithAllThatItHad) {
 TEST_F(GroupDurable, AFileThatWasDeletedStopsCounting) {
   form({"db1", "db2", "db3"});
   ASSERT_TRUE(has_keepers(3));
-  for (const std::string name : {"db2", "db3"}) std::filesystem::remove_all(folder_ + "/" + name);
+  for (const std::string name : {"db2", "db3"}) {
+    std::filesystem::rename(folder_ + "/" + name, folder_ + "/gone");  // or its node makes the file again
+    std::filesystem::remove_all(folder_ + "/gone");
+  }
   at("db1").send("on one disk only");
   EXPECT_TRUE(has_said(file_of("db2") + " was deleted"));
   EXPECT_TRUE(at("db1").log().wait_not_primary());

@@ -61,6 +61,33 @@ TEST_F(GroupLists, WhatOneNodeLoadsDropsTheRevokedMemberEverywhere) {
   EXPECT_TRUE(nodes_[0]->log().messages() == nodes_[1]->log().messages());
 }
 
+TEST_F(GroupLists, ALongOneSpreadsToo) {
+  ASSERT_NO_FATAL_FAILURE(begin_with());
+  end_load();
+  authority_.revoke(at_[2].now.cert);
+  {
+    std::ofstream index(authority_.dir() / "index.txt", std::ios::app);
+    for (int i = 0; i < 100'000; ++i)
+      index << "R\t400101000000Z\t200101000000Z\t" << (1'000'000'000 + i) << "\tunknown\t/CN=x\n";
+  }
+  const std::string list = authority_.list();
+  ASSERT_GT(std::filesystem::file_size(list), 3'000'000U);
+  ASSERT_NO_FATAL_FAILURE(load(0, list));
+  EXPECT_TRUE(says("is in force, told by db1"));
+  EXPECT_TRUE(is_cut_off(2));
+  EXPECT_TRUE(nodes_[1]->log().wait_members({"db1", "db2"}));
+}
+
+TEST_F(GroupLists, OneThatCannotSpreadGetsItsMemberEvicted) {
+  ASSERT_NO_FATAL_FAILURE(begin_with());
+  end_load();
+  authority_.revoke(at_[2].now.cert);
+  std::ofstream(authority_.dir() / "number") << std::string(42, '7') << "\n";
+  ASSERT_NO_FATAL_FAILURE(load(0, authority_.list()));
+  EXPECT_TRUE(nodes_[1]->log().wait_members({"db1", "db2"}));
+  EXPECT_TRUE(says("evicted: db3 (by db1: its certificate is revoked"));
+}
+
 TEST_F(GroupLists, AnOlderFileSplitsNobody) {
   const std::string old = authority_.list();
   authority_.revoke(ca_.node("db4").cert);

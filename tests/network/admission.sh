@@ -95,6 +95,13 @@ echo "without that file its name and address count for nothing"
 end TERM arb
 rm -r arb; plain arb 5 db1 pc.arbitrator=yes; is_refused arb
 
+echo "the status of a node that waits names whom it refuses"
+new_group
+plain db1 1 10.7.0.2; start db1
+plain db3 3 10.7.0.1; is_refused db3
+advises() { [[ $("$hauberk" status --config db1.cnf 2>&1 || true) = *"hauberk member allow db3"* ]]; }
+eventually advises
+
 echo "a listed name admits a node that cannot be dialled"
 new_group
 publish '10.7.0.1 pods' '10.7.0.2 pods'

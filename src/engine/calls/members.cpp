@@ -29,11 +29,12 @@ result<replica::change> lead(const replica::view& in, const std::string& name) {
   return replica::change(replica::lead_change{*seat});
 }
 
-result<replica::change> evict(const replica::view& in, const std::string& name, const std::string& why) {
+result<replica::change> evict(const replica::view& in, const std::string& name, const std::string& why,
+                              bool is_known) {
   auto seat = seat_of(in, name);
-  // A keeper that is away has no seat. The id of its file makes one that no member has.
-  const auto keeper = std::ranges::find(in.keepers.now, name, &replica::keeper::name);
-  if (!seat && keeper != in.keepers.now.end()) seat = replica::seat_id{keeper->id, 1};
+  // A node that is away has no seat. The history's id makes one that no member has.
+  const bool is_keeper = std::ranges::count(in.keepers.now, name, &replica::keeper::name) != 0;
+  if (!seat && (is_keeper || is_known)) seat = replica::seat_id{in.history, 1};
   if (!seat) return seat.error();
   return replica::change(replica::eviction{
       *seat, name, why.empty() ? "no reason was given" : why.substr(0, base::limits::ban_text_bytes_max)});
@@ -41,12 +42,12 @@ result<replica::change> evict(const replica::view& in, const std::string& name, 
 
 bool is_about_member(const wish& wanted) { return !wanted.empty() && wanted.front().first == "member"; }
 
-result<replica::change> change_of_member(const replica::view& in, const wish& wanted) {
+result<replica::change> change_of_member(const replica::view& in, const wish& wanted, bool is_known) {
   const std::string& name = wanted.front().second;
   if (wanted.size() == 2 && name.size() <= base::limits::name_bytes_max) {
     const auto& [what, value] = wanted.back();
     const auto number = base::options::parse_number(value);
-    if (what == "evict") return evict(in, name, value);
+    if (what == "evict") return evict(in, name, value, is_known);
     if (what == "lead") return lead(in, name);
     if (what == "allow") return replica::change(replica::permission{name});
     if (what == "weight" && number && *number <= 255)

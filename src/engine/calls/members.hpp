@@ -15,14 +15,15 @@ namespace hauberk::engine {
                                             std::uint8_t weight);
 /// The same.
 [[nodiscard]] result<replica::change> lead(const replica::view& in, const std::string& name);
-/// The same. Of `why` as much counts as a ban can keep.
+/// The same, unless `is_known`: see `roster::knows`. Of `why` as much counts as a ban can keep.
 [[nodiscard]] result<replica::change> evict(const replica::view& in, const std::string& name,
-                                            const std::string& why);
+                                            const std::string& why, bool is_known);
 
 /// A visitor's wish is about the group's policy, or begins with `member=NAME`. Then comes what is to be done:
 /// `evict=WHY`, `allow=yes`, `lead=yes` or `weight=NUMBER`.
 [[nodiscard]] bool is_about_member(const wish& wanted);
 /// Errors: bad_option.
-[[nodiscard]] result<replica::change> change_of_member(const replica::view& in, const wish& wanted);
+[[nodiscard]] result<replica::change> change_of_member(const replica::view& in, const wish& wanted,
+                                                       bool is_known);
 
 }  // namespace hauberk::engine

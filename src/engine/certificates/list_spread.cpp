@@ -64,6 +64,7 @@ void list_spread::handle_request(base::time_point now, net::connection_id id,
   const auto at = links_.find(id);
   const tls::revocation_list* const has = own(wanted.issuer);
   if (at == links_.end() || has == nullptr || !has->may_be_told()) return;
+  if (has->der.size() > 1024 * 1024 && !wanted.takes_long) return;
   given& sent = at->second.sent[wanted.issuer];  // bounded: by the issuers that we have lists of
   if (sent.digest == has->id.digest && now < sent.at + on_its_way) return;
   sent = {has->id.digest, now};

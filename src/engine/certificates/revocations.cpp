@@ -96,6 +96,7 @@ void revocations::follow() {
 void revocations::handle_time() {
   if (strand_.now >= review_at_) {
     review_at_ = base::never;
+    evict_revoked();
     strand_.transport->review();
   }
   if (strand_.now >= spread_.next_deadline()) {
@@ -112,6 +113,17 @@ void revocations::handle_up(net::connection_id id, const std::string& name) {
 void revocations::say() {
   for (list_spread::message& one : spread_.take_messages())
     strand_.transport->send(one.to, {net::outgoing{wire::encode(one.what), key_of(one.what)}});
+}
+
+// The other members do not hear of a CRL that cannot be passed on. They would relay for whom it revokes.
+void revocations::evict_revoked() {
+  const auto view = strand_.replica->current_view();
+  if (!view || std::ranges::all_of(guard_.lists(), &tls::revocation_list::may_be_told)) return;
+  for (const std::string& name : revoked_members_) {
+    const replica::member* const revoked = view->find_name(name);
+    if (revoked != nullptr && name != settings_.name)
+      changes_.ask(replica::eviction{revoked->seat, name, "its certificate is revoked"}, {});
+  }
 }
 
 // The CA's word is obeyed, whomever it shuts out; but somebody should know how many.

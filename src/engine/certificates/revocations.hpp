@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/calls/changes.hpp"
 #include "engine/certificates/guard.hpp"
 #include "engine/certificates/list_spread.hpp"
 #include "engine/links/connections.hpp"
@@ -18,13 +19,14 @@ namespace hauberk::engine {
 class revocations {
  public:
   revocations(const settings& settings, strand& strand, guard& guard, const links& links,
-              const connections& connections, link_log& link_log)
+              const connections& connections, link_log& link_log, changes& changes)
       : settings_(settings),
         strand_(strand),
         guard_(guard),
         links_(links),
         connections_(connections),
-        link_log_(link_log) {}
+        link_log_(link_log),
+        changes_(changes) {}
 
   /// Of the encrypted link to a peer that is in use from now on, or no longer.
   void handle_up(net::connection_id id, const std::string& name);
@@ -46,6 +48,7 @@ class revocations {
   result<void> tell_spread(net::connection_id from, const guard::judged_list& what);
   void say();
   void tell_revoked();
+  void evict_revoked();
 
   const settings& settings_;
   strand& strand_;
@@ -53,6 +56,7 @@ class revocations {
   const links& links_;
   const connections& connections_;
   link_log& link_log_;
+  changes& changes_;
 
   list_spread spread_;
   base::time_point review_at_ = base::never;  // of every link, by lists that are new

@@ -36,7 +36,7 @@ std::uint64_t remainder_of(std::uint64_t from, std::uint64_t part) { return from
 std::uint64_t delivery_spool::growth_allowed() const {
   if (settings_.history_file.empty() || settings_.spool_bytes == std::uint64_t{0} || settings_.arbitrator)
     return 0;
-  if (is_desynced_) return unlimited;
+  if (is_desynced_ || is_reforming_) return unlimited;
   const replica::view_ptr view = strand_.replica->current_view();
   const replica::member* me = view ? view->find_process(settings_.meshing.self) : nullptr;
   if (me == nullptr) return 0;

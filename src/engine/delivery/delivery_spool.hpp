@@ -41,6 +41,8 @@ class delivery_spool {
   /// See `group::set_desynced`.
   void set_desynced(bool is_desynced) { is_desynced_ = is_desynced; }
   [[nodiscard]] bool is_desynced() const { return is_desynced_; }
+  /// The group waits until this node has read its own history file.
+  void set_reforming(bool is_reforming) { is_reforming_ = is_reforming; }
   void use(replica::flow_policy policy) { policy_ = policy; }
 
   /// For more staged items.
@@ -76,7 +78,7 @@ class delivery_spool {
   delivery& delivery_;
   const std::function<void(const error&)> give_up_;
 
-  bool is_desynced_ = false;
+  bool is_desynced_ = false, is_reforming_ = false;
   replica::flow_policy policy_ = replica::flow_policy::throttle;
 
   bool is_in_use_ = false;

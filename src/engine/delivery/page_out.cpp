@@ -32,7 +32,8 @@ void page_out(const settings& how, const base::buffer& stretches, std::uint64_t 
   const int file = ::mkostemp(path.data(), O_CLOEXEC);
   if (file < 0) return;
   ::unlink(path.c_str());
-  if (has_room(file, total) && write_all(file, stretches.bytes(), 0))
+  // A write can fail long after it was accepted, and the file is about to be the only copy.
+  if (has_room(file, total) && write_all(file, stretches.bytes(), 0) && ::fdatasync(file) == 0)
     base::pages::replace_by_file(stretches.bytes(), file);
   ::close(file);
 }

@@ -77,10 +77,24 @@ mesh::admitted_node roster::self() const {
 
 template <typename Predicate>
 bool roster::has_any(Predicate matches) const {
-  return matches(self()) || std::ranges::any_of(admitted_, matches) ||
+  const auto counts = [&](const mesh::admitted_node& node) {
+    return matches(node) && (node.is_invited || !is_banned(node.name));
+  };
+  return matches(self()) || std::ranges::any_of(admitted_, counts) ||
          std::ranges::any_of(invitations_, matches, &invitation::node) ||
          std::ranges::any_of(vouched_,
-                             [&](const auto& told) { return std::ranges::any_of(told.second, matches); });
+                             [&](const auto& told) { return std::ranges::any_of(told.second, counts); });
+}
+
+bool roster::is_banned(const std::string& name) const { return view_ && view_->find_ban(name) != nullptr; }
+
+// Its mark and its listed name count no more. A key that members share still does.
+bool roster::has_banned_certificate(const applicant& peer) const {
+  if (peer.certificate == nullptr || peer.security == nullptr) return false;
+  const std::string& key = peer.certificate->key_digest;
+  return proves_any(*peer.certificate, [this](const std::string& name) { return is_banned(name); }) &&
+         !is_set_to(peer.security->own().key_digest, key) &&
+         !has_any([&](const mesh::admitted_node& node) { return is_set_to(node.key_digest, key); });
 }
 
 bool roster::has_no_list() const {
@@ -122,12 +136,13 @@ std::string roster::refusal_of(const applicant& peer) const {
     return node.is_invited || is_set_to(node.host, peer.host) || node.secret_digest == process;
   };
   const std::lock_guard hold(mutex_);
-  if (is_open_by_option_ || has_no_list() || has_members_credentials(peer) || is_at_listed_address(peer) ||
-      has_any(is_expected))
+  const bool evades_ban = has_banned_certificate(peer) && !is_banned(peer.hello.name);
+  if (is_open_by_option_ || has_no_list() || (has_members_credentials(peer) && !evades_ban) ||
+      is_at_listed_address(peer) || has_any(is_expected))
     return {};
   return fmt::format(
-      "{} has not admitted '{}' from {}: it is no known member, and no list of peers has it. If it is to "
-      "join, run this at a member: hauberk member allow {}",
+      "{0} has not admitted '{1}' from {2}: it is no known member, and no list of peers has it. If it is to "
+      "join, run this at {0}: hauberk member allow {3}",
       options_.name, link::printable(peer.hello.name, base::limits::name_bytes_max), peer.host,
       argument_for(peer.hello.name));
 }
@@ -137,7 +152,7 @@ std::string roster::change_refusal_of(const applicant& visitor) const {
   const bool is_plain = visitor.certificate == nullptr;
   const bool is_local = is_plain && is_this_machine(visitor.host);
   const std::lock_guard hold(mutex_);
-  if (is_open_by_option_ || has_members_credentials(visitor)) return {};
+  if (is_open_by_option_ || (has_members_credentials(visitor) && !has_banned_certificate(visitor))) return {};
   if (!is_plain)
     return "the certificate " + link::printable(visitor.certificate->subject, base::limits::name_bytes_max) +
            " may look at the group, but only a member's may change it: run the command with a member's "
@@ -152,6 +167,11 @@ std::string roster::change_refusal_of(const applicant& visitor) const {
 std::vector<std::string> roster::listed_hosts() const {
   const std::lock_guard hold(mutex_);
   return listed_.names();
+}
+
+bool roster::knows(const std::string& name) const {
+  const std::lock_guard hold(mutex_);
+  return is_banned(name) || has_any([&](const mesh::admitted_node& node) { return node.name == name; });
 }
 
 bool roster::is_open() const {
@@ -186,8 +206,9 @@ void roster::add(const mesh::hello& hello, const std::string& host,
 }
 
 void roster::add_invitation(base::time_point now, const mesh::admitted_node& node) {
-  if (std::erase_if(invitations_, [&](const invitation& one) { return one.node == node; }) == 0)
-    has_news_ = true;
+  const auto is_told = [&](const invitation& one) { return one.node == node && one.is_own; };
+  if (std::ranges::none_of(invitations_, is_told)) has_news_ = true;
+  std::erase_if(invitations_, [&](const invitation& one) { return one.node == node; });
   if (invitations_.size() >= base::limits::invitations_max) invitations_.erase(invitations_.begin());
   invitations_.push_back({node, now + invitation_lasts});
 }
@@ -211,18 +232,23 @@ void roster::hear(net::connection_id link, const mesh::peers& told) {
   vouched_[link] = std::move(nodes);
 }
 
-void roster::remove_link(net::connection_id link) {
+// The peer may be restarting, and forget whom it has invited.
+void roster::remove_link(base::time_point now, net::connection_id link) {
   const std::lock_guard hold(mutex_);
-  vouched_.erase(link);
+  const auto told = vouched_.extract(link);
+  if (told.empty()) return;
+  for (const mesh::admitted_node& node : told.mapped()) {
+    const bool is_new = std::ranges::count(invitations_, node, &invitation::node) == 0;
+    if (node.is_invited && is_new && invitations_.size() < base::limits::invitations_max)
+      invitations_.push_back({node, now + invitation_lasts, false});
+  }
 }
 
 void roster::follow(replica::view_ptr view) {
   const std::lock_guard hold(mutex_);
   view_ = std::move(view);
-  const auto is_banned = [this](const mesh::admitted_node& node) {
-    return view_->find_ban(node.name) != nullptr;
-  };
-  if (std::erase_if(admitted_, is_banned) != 0) has_news_ = true;
+  if (std::erase_if(admitted_, [this](const mesh::admitted_node& node) { return is_banned(node.name); }) != 0)
+    has_news_ = true;
 }
 
 void roster::introduce(mesh::hello& hello) const {
@@ -236,7 +262,8 @@ std::vector<mesh::admitted_node> roster::to_tell() const {
   const std::lock_guard hold(mutex_);
   std::vector<mesh::admitted_node> nodes = admitted_;
   nodes.push_back(self());
-  for (const invitation& one : invitations_) nodes.push_back(one.node);
+  for (const invitation& one : invitations_)
+    if (one.is_own) nodes.push_back(one.node);
   return nodes;
 }
 

@@ -42,6 +42,8 @@ class roster {
   [[nodiscard]] std::vector<std::string> listed_hosts() const;
   /// Empty if the visitor may change the group, else why not.
   [[nodiscard]] std::string change_refusal_of(const applicant& visitor) const;
+  /// A node of that name is admitted, invited or evicted.
+  [[nodiscard]] bool knows(const std::string& name) const;
   /// Every peer may join.
   [[nodiscard]] bool is_open() const;
 
@@ -55,7 +57,7 @@ class roster {
   void expect(base::time_point now, const std::string& secret_digest);
   /// The peer on that link vouches for these nodes, for as long as the link lasts.
   void hear(net::connection_id link, const mesh::peers& told);
-  void remove_link(net::connection_id link);
+  void remove_link(base::time_point now, net::connection_id link);
   /// Forgets evicted nodes.
   void follow(replica::view_ptr view);
 
@@ -74,6 +76,7 @@ class roster {
   struct invitation {
     mesh::admitted_node node;
     base::time_point until;
+    bool is_own = true;  ///< false: it was a peer's, and is not passed on, so that it ends
   };
 
   // With `mutex_` locked.
@@ -81,6 +84,8 @@ class roster {
   [[nodiscard]] mesh::admitted_node self() const;
   template <typename Predicate>
   [[nodiscard]] bool has_any(Predicate matches) const;
+  [[nodiscard]] bool is_banned(const std::string& name) const;
+  [[nodiscard]] bool has_banned_certificate(const applicant& peer) const;
   [[nodiscard]] bool has_no_list() const;
   [[nodiscard]] bool is_listed_name(const std::string& name) const;
   [[nodiscard]] bool has_members_credentials(const applicant& peer) const;

@@ -87,7 +87,7 @@ void visitors::change_member(net::connection_id id, const visitor& who, const wi
     const auto view = strand_.replica->current_view();
     if (!view || view->find_ban(name) == nullptr) return answer(id, std::string());
   }
-  ask_group(id, [&](const replica::view& in) { return change_of_member(in, wanted); });
+  ask_group(id, [&](const replica::view& in) { return change_of_member(in, wanted, roster_.knows(name)); });
 }
 
 void visitors::change_policy(net::connection_id id, visitor& who) {

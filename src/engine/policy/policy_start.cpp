@@ -19,6 +19,9 @@ result<void> policy_steps::begin(replica::identity& who) {
     before = with_timing(before, configured);
   guard_.know_anchors(kept_.saved().anchors, kept_.saved().dropped);
   followed_ = known.text;
+  stated_ = without_anchors(stated);
+  stated_before_ = before.empty() ? stated_ : before;
+  if (is_encrypted(known.text)) other_ = with_anchors(with_durability(configured, known.text), known.text);
   who.policy.number = std::max<std::uint64_t>(known.number, 1);
   if (!known.text.empty() && known.text != configured)
     if (auto done = go_on_with(known, before, stated); !done) return done;

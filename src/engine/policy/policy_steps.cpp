@@ -10,6 +10,7 @@ namespace hauberk::engine {
 
 void policy_steps::follow(replica::view_ptr what) {
   wanted_ = std::move(what);
+  stated_before_ = stated_;  // the group has what was edited
   follow();
 }
 
@@ -103,22 +104,27 @@ void policy_steps::prove() {
   strand_.replica->handle_policy_proof(strand_.now, wanted_->policy.prepared_in, state, std::move(missing));
 }
 
-// Only from a member: a node that waits with `pc.durable=no` must not make a new group one in memory.
-bool policy_steps::takes_durability_from(const mesh::told_policy& told) const {
-  const bool is_possible = !replica::wants_durability(told.text) || then_.obstacle_to_durability().empty();
-  return settings_.follows_durability && told.is_member && is_possible && !strand_.is_primary &&
-         guard_.prepared() == nullptr;
+// What this node goes by once it has taken over all that it may from a peer, apart from trust anchors. Only a
+// member counts: a node that waits with `pc.durable=no` must not make a new group one in memory.
+std::string policy_steps::after_following(const mesh::told_policy& told) const {
+  std::string own = guard_.current()->policy_text;
+  const protection_ptr prepared = guard_.prepared();
+  if (!told.is_member || strand_.is_primary || (prepared != nullptr && prepared->policy_text == told.text))
+    return own;
+  if (replica::wants_durability(told.text) && !then_.obstacle_to_durability().empty()) return own;
+  const bool is_former_member = !followed_.empty();
+  if (is_former_member) return with_anchors(with_edits(told.text, stated_before_, stated_), own);
+  if (settings_.follows_timing) own = with_timing(own, told.text);
+  return settings_.follows_durability ? with_durability(own, told.text) : own;
 }
 
 // A node that is outside goes by the group's anchors, as far as its own files have them: that makes it trust
-// nobody whom it did not trust before. With `follows_timing` it also goes by the group's timeouts, with
-// `follows_durability` by its `pc.durable`, and by nothing else of a peer's policy.
-void policy_steps::hear(const mesh::told_policy& told) {
+// nobody whom it did not trust before. It takes other settings only from a peer that it has dialled, since
+// any owner of a certificate can call itself a member.
+void policy_steps::hear(const mesh::told_policy& told, bool is_dialled) {
   const protection_ptr now = guard_.current();
   if (strand_.is_out || is_loading_) return;
-  std::string own = now->policy_text;
-  if (settings_.follows_timing && told.is_member && !wanted_) own = with_timing(own, told.text);
-  if (takes_durability_from(told)) own = with_durability(own, told.text);
+  const std::string own = is_dialled ? after_following(told) : now->policy_text;
   const std::string difference = link::policy_difference(own, now->policy_text, "in the group", "here");
   if (difference.empty() && (wanted_ || !now->security || !is_encrypted(told.text))) return;
   const bool is_of_old_version = told.anchors.empty();
@@ -127,33 +133,45 @@ void policy_steps::hear(const mesh::told_policy& told) {
       without_anchors(told.text) != without_anchors(own))
     return;
   wanted_ = nullptr;  // the group has changed its policy without this node
+  adopt(told, difference.empty() ? "" : "the group's settings, and connects again: " + difference);
+}
+
+// Without a handshake it cannot hear the group's policy. The group may have gone back to that of the options.
+void policy_steps::try_other_policy() {
+  const std::string own = guard_.current()->policy_text;
+  const bool is_alone = !wanted_ && strand_.mesh->names().empty();
+  if (!is_alone || is_loading_ || strand_.now < tries_other_at_ || !is_encrypted(other_) || other_ == own)
+    return;
+  tries_other_at_ = strand_.now + settings_.replication.suspect_timeout;
+  const std::string other = std::exchange(other_, own);
+  adopt({other}, "its other settings for a try: " + link::policy_difference(other, own, "now", "before"));
+}
+
+/// `what`: for the log; empty if only the trust anchors differ.
+void policy_steps::adopt(const mesh::told_policy& told, const std::string& what) {
   is_loading_ = true;
   strand_.work_beside(
       [this, told] {
-        guard_.hear_anchors(told.anchors);
+        if (!told.anchors.empty()) guard_.hear_anchors(told.anchors);
         const auto loaded = guard_.load(told.text);
         if (!loaded) return result<void>(loaded.error());
         guard_.settle_lists();
         return result<void>();
       },
-      [this, text = told.text, difference](const result<void>& done) {
-        hear_adopted(text, difference, done);
-      });
+      [this, text = told.text, what](const result<void>& done) { hear_adopted(text, what, done); });
 }
 
 bool policy_steps::is_settled_by_following(const mesh::told_policy& told) const {
   const bool is_new = !strand_.is_primary && followed_.empty();
   if (told.text.empty() || (told.is_member == strand_.is_primary && !is_new)) return false;
-  std::string own = guard_.current()->policy_text;
+  std::string own = after_following(told);
   if (settings_.follows_timing) own = with_timing(own, told.text);
   if (settings_.follows_durability && told.is_member != strand_.is_primary)
     own = with_durability(own, told.text);
   return own == told.text;
 }
 
-/// `difference`: the settings that were taken over; empty if only the trust anchors were.
-void policy_steps::hear_adopted(const std::string& text, const std::string& difference,
-                                const result<void>& done) {
+void policy_steps::hear_adopted(const std::string& text, const std::string& what, const result<void>& done) {
   is_loading_ = false;
   if (strand_.is_out) return;
   if (done) {
@@ -162,14 +180,14 @@ void policy_steps::hear_adopted(const std::string& text, const std::string& diff
     then_.use_policies();
     settings_.log(
         base::level::info,
-        !difference.empty()
-            ? "this node takes over the group's settings, and connects again: " + difference
+        !what.empty()
+            ? "this node takes over " + what
             : "the group's trust anchors are in force here; others in socket.ssl_ca come into force "
               "once all members have them");
   } else {
     declined_ = text;
     settings_.log(base::level::warning, std::string("this node cannot use the group's ") +
-                                            (difference.empty() ? "trust anchors: " : "settings: ") +
+                                            (what.empty() ? "trust anchors: " : "settings: ") +
                                             done.error().text);
   }
   follow();

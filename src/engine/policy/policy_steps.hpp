@@ -1,7 +1,8 @@
 // Carries out the steps of the group's policy on this member (PROTOCOL 11). A prepared policy is loaded
 // beside the one in force, off the strand. A link made with it to every member proves that this member can
 // use it. Once it is activated, everything goes by it. A node outside the group goes by the group's trust
-// anchors, too, and by the settings in which it follows the group. For the strand only.
+// anchors, too, and by the settings in which it follows the group: a former member in all that were not
+// edited. For the strand only.
 #pragma once
 
 #include <cstdint>
@@ -47,7 +48,9 @@ class policy_steps {
   /// Goes by the policy of `what`.
   void follow(replica::view_ptr what);
   /// Of a member whose policy is another one than ours.
-  void hear(const mesh::told_policy& told);
+  void hear(const mesh::told_policy& told, bool is_dialled);
+  /// A peer that this node has dialled has no TLS version, cipher or group in common with it.
+  void try_other_policy();
   /// The policies differ only in settings that this node follows, and one of the two nodes is outside the
   /// group and will take them over.
   [[nodiscard]] bool is_settled_by_following(const mesh::told_policy& told) const;
@@ -66,8 +69,9 @@ class policy_steps {
   void follow();
   void load(std::uint64_t prepared_in, const std::string& text);
   void hear_loaded(std::uint64_t prepared_in, result<void> done);
-  [[nodiscard]] bool takes_durability_from(const mesh::told_policy& told) const;
-  void hear_adopted(const std::string& text, const std::string& difference, const result<void>& done);
+  [[nodiscard]] std::string after_following(const mesh::told_policy& told) const;
+  void adopt(const mesh::told_policy& told, const std::string& what);
+  void hear_adopted(const std::string& text, const std::string& what, const result<void>& done);
   void enter();
   void follow_anchors();
 
@@ -84,6 +88,9 @@ class policy_steps {
   std::optional<std::string> said_proof_;  // what was missing; empty = nothing
   std::string followed_;                   // the group's policy when this node was last in it
   std::string declined_;                   // a policy that was told, and is of no use here
+  std::string stated_before_, stated_;     // see `load_known`
+  std::string other_;  // of the saved policy and that of the options, the one not in force
+  base::time_point tries_other_at_{};
   bool is_timing_edited_ = false;
 };
 

@@ -121,9 +121,9 @@ void scanner::read_body(std::size_t begin, pem_block& into) {
   const std::size_t line_end = std::min(text_.find('\n', begin), text_.size());
   if (into.remark.empty() && !is_blank(text_.substr(begin, line_end - begin)))
     into.remark = "stands on one line: give its BEGIN, its END and each 64 characters a line of their own";
-  const std::size_t end = text_.find(end_mark, begin);
   const std::size_t next = text_.find("-----BEGIN ", begin);
-  if (end == std::string_view::npos || next < end) {
+  const std::size_t end = text_.substr(0, next).find(end_mark, begin);
+  if (end == std::string_view::npos) {
     into.fault = "has no END line: a part of it is missing";
     done_ = std::min(next, text_.size());
     return;

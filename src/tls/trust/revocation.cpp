@@ -176,12 +176,10 @@ result<std::vector<signed_list>> read_revocations(const settings& from, const ma
     auto signer = signer_of(list.get(), about);
     if (!signer) return signer.error();
     const std::string issuer = name_text(X509_CRL_get_issuer(list.get()));
-    if (scope_of(list.get()) == scope::changes) {
-      words(base::level::warning, about.line("a revocation list of " + issuer +
-                                             " has only changes since another one (a delta list), and is "
-                                             "left out: give the full one"));
-      continue;
-    }
+    if (scope_of(list.get()) == scope::changes)
+      return about.wrong(errc::bad_file, "a CRL of " + issuer +
+                                             " is a delta CRL, whose entries would not count: use only the "
+                                             "full CRL, with all revoked certificates");
     if (*signer == nullptr)
       words(base::level::warning,
             about.line("the revocation list of " + issuer +

@@ -79,6 +79,17 @@ class ListSpread : public testing::Test {
   base::time_point now_{};
 };
 
+TEST_F(ListSpread, APeerOfTheReleaseBeforeGetsNoLongList) {
+  tls::revocation_list long_one = list_of('a', 6);
+  long_one.der = base::buffer::copy(std::string(1024 * 1024 + 1, 'x'));
+  set_own({long_one});
+  up(1);
+  one_.handle_request(now_, 1, {std::string(32, 'a'), false});
+  EXPECT_TRUE(said().empty());
+  ask(1, 'a');
+  EXPECT_EQ(said().size(), 1U);
+}
+
 TEST_F(ListSpread, ALinkHearsWhatIsInForceAndWhatChanges) {
   one_.handle_up(1, "db1");
   EXPECT_EQ(said(), lines{"1 hears a5"});

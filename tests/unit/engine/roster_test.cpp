@@ -185,8 +185,32 @@ TEST_F(Roster, BelievesAPeerWhileItsLinkLasts) {
   const caller peer("db4");
   roster_.hear(1, {{}, {{.name = "db4", .secret_digest = peer.hello.secret_digest}}});
   EXPECT_TRUE(admits(peer));
-  roster_.remove_link(1);
+  roster_.remove_link(now, 1);
   EXPECT_FALSE(admits(peer));
+}
+
+TEST_F(Roster, KeepsTheInvitationOfAPeerThatRestartsWithoutPassingItOn) {
+  roster_.hear(1, {{}, {{.name = "db4", .is_invited = true}}});
+  roster_.remove_link(now, 1);
+  EXPECT_TRUE(admits(caller("db4")));
+  EXPECT_EQ(roster_.to_tell().size(), 1U);
+  static_cast<void>(roster_.has_news(now + roster::invitation_lasts));
+  EXPECT_FALSE(admits(caller("db4")));
+}
+
+TEST_F(Roster, TheCertificateOfAnEvictedNodeChangesNothingAndJoinsUnderNoOtherName) {
+  use_tls("ca");
+  caller evicted("db2");
+  evicted.certified_as("db2").certificate->has_member_mark = true;
+  link_with(evicted);
+  roster_.hear(1, {{}, roster_.to_tell()});
+  EXPECT_TRUE(obeys(evicted));
+  replica::view view;
+  view.bans.push_back({"db2", "db1", "retired"});
+  roster_.follow(std::make_shared<const replica::view>(view));
+  EXPECT_FALSE(obeys(evicted));
+  evicted.hello.name = "other";
+  EXPECT_FALSE(admits(evicted));
 }
 
 TEST_F(Roster, BelievesProcessIdsOnlyFromAnOlderPeer) {

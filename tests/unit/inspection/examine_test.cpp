@@ -251,20 +251,11 @@ TEST_F(examining, a_block_that_is_left_out) {
 }
 
 // The node's log says that such a list does not spread; so does the doctor.
-TEST_F(examining, a_list_that_is_too_long_to_be_told) {
-  const crl_request what{ca_.files(), ca_.dir() + "/index", ca_.dir() + "/crl.pem", 30};
-  {
-    std::ofstream index(what.ledger_file);
-    for (int i = 0; i < 40000; ++i) {
-      std::array<char, 96> line{};
-      std::snprintf(line.data(), line.size(), "R\t401231000000Z\t251231000000Z\t7F%030X\tunknown\t/CN=x\n",
-                    i + 1);
-      index << line.data();
-    }
-  }
-  ASSERT_TRUE(write_crl(what, now_));
+TEST_F(examining, a_list_that_cannot_be_told) {
+  test::revoker authority(ca_);
+  std::ofstream(authority.dir() / "number") << std::string(42, '7') << "\n";
   settings listed = good_;
-  listed.crl_file = what.crl_file;
+  listed.crl_file = authority.list();
   std::string said;
   const base::logger log([&](base::level, std::string_view line) { said += std::string(line) + '\n'; },
                          base::level::warning);

@@ -174,9 +174,10 @@ TEST_F(Lists, APartOfAListIsNoList) {
   const std::string both = authority.dir() / "both.pem";
   const std::string changes = authority.list("-crldays 30 -crlexts delta");
   ASSERT_EQ(test::run("cat " + full + " " + changes + " > " + both).status, 0);
-  const context careful = test::load(with(good, both));
-  EXPECT_FALSE(takes(careful, test::load(bad.settings()))) << "the list of changes is the newer one";
-  ASSERT_EQ(careful.lists().size(), 1U);
+  test::heard ear;
+  const auto loaded = context::load(with(good, both), std::time(nullptr), ear.logger());
+  ASSERT_FALSE(loaded);
+  EXPECT_THAT(loaded.error().text, HasSubstr("is a delta CRL"));
 }
 
 TEST_F(Lists, ASharedPairVouchesForNoList) {
@@ -362,29 +363,18 @@ TEST_F(Lists, OnesWithoutBoundsStayAtTheirFile) {
   authority.revoke(bad.cert);
   std::ofstream(authority.dir() / "number") << std::string(42, '7') << "\n";
   const std::string long_number = authority.list();
-  std::ofstream(authority.dir() / "number") << "05\n";
-  {
-    std::ofstream index(authority.dir() / "index.txt", std::ios::app);
-    for (int i = 0; i < 50000; ++i)
-      index << "R\t400101000000Z\t200101000000Z\t" << (1000000000 + i) << "\tunknown\t/CN=x\n";
-  }
-  const std::string large = authority.list();
-  ASSERT_GT(der_of(large).size(), base::limits::list_bytes_max);
-  for (const auto& [file, why] : {std::pair{long_number, "it has a number that no list has"},
-                                  std::pair{large, "bytes, expected at most 1048576"}}) {
-    test::heard ear;
-    settings from = with(good, file);
-    from.lists_told = {small};
-    const auto made = context::load(from, std::time(nullptr), ear.logger());
-    ASSERT_TRUE(made) << made.error().text;
-    EXPECT_THAT(ear.at(base::level::warning), HasSubstr(why));
-    EXPECT_FALSE(takes(*made, test::load(bad.settings())));
-    ASSERT_EQ(made->lists().size(), 1U);
-    EXPECT_FALSE(made->lists().front().may_be_told());
-    EXPECT_TRUE(is_newer(made->lists().front().id, made->judge_list(small, std::time(nullptr))->id));
-    EXPECT_THAT(refusal(test::load(good.settings()), der_of(file)), HasSubstr("expected"));
-    EXPECT_EQ(pem_of(made->lists()), "");
-  }
+  test::heard ear;
+  settings from = with(good, long_number);
+  from.lists_told = {small};
+  const auto made = context::load(from, std::time(nullptr), ear.logger());
+  ASSERT_TRUE(made) << made.error().text;
+  EXPECT_THAT(ear.at(base::level::warning), HasSubstr("it has a number that no list has"));
+  EXPECT_FALSE(takes(*made, test::load(bad.settings())));
+  ASSERT_EQ(made->lists().size(), 1U);
+  EXPECT_FALSE(made->lists().front().may_be_told());
+  EXPECT_TRUE(is_newer(made->lists().front().id, made->judge_list(small, std::time(nullptr))->id));
+  EXPECT_THAT(refusal(test::load(good.settings()), der_of(long_number)), HasSubstr("expected"));
+  EXPECT_EQ(pem_of(made->lists()), "");
 }
 
 TEST_F(Lists, AMomentOfTheFutureIsADifferenceOfClocks) {
