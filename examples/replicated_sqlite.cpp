@@ -45,7 +45,11 @@ int authorize(void* /*context*/, int action, const char* one, const char* other,
   const bool is_local = action == SQLITE_TRANSACTION || action == SQLITE_SAVEPOINT ||
                         action == SQLITE_PRAGMA || action == SQLITE_ATTACH ||
                         (action == SQLITE_INSERT && sqlite3_stricmp(in, "temp") == 0);
-  return is_ours || is_local ? SQLITE_DENY : SQLITE_OK;
+  // A counter that has run out would look like a full disk.
+  const bool sets_counter =
+      sqlite3_stricmp(one, "sqlite_sequence") == 0 &&
+      (action == SQLITE_INSERT || (action == SQLITE_UPDATE && sqlite3_stricmp(other, "seq") == 0));
+  return is_ours || is_local || sets_counter ? SQLITE_DENY : SQLITE_OK;
 }
 
 // A client's mistake is an answer. A failure of this machine is thrown, since the others do not share it.
@@ -66,6 +70,8 @@ std::string answer(const connection& db, const std::string& sql) {
   sqlite3_set_authorizer(db.get(), nullptr, nullptr);
   sqlite3_update_hook(db.get(), nullptr, nullptr);
   if (has_last_rowid) return "error: the largest rowid cannot be replicated";
+  if (code == SQLITE_READONLY && sqlite3_db_readonly(db.get(), "main") == 1)
+    return "error: a line that begins with SELECT may only read";
   for (const int mistake : {SQLITE_ERROR, SQLITE_CONSTRAINT, SQLITE_AUTH, SQLITE_MISMATCH, SQLITE_TOOBIG})
     if (code == mistake) return std::string("error: ") + sqlite3_errmsg(db.get());
   check(code);
@@ -77,6 +83,8 @@ class database : public hauberk::disk_state_machine {
   explicit database(const std::string& path) : path_(path), db_(open_file(path)) {
     run(db_, "PRAGMA journal_mode=WAL; PRAGMA synchronous=NORMAL; PRAGMA journal_size_limit=16000000");
     run(db_, "CREATE TABLE IF NOT EXISTS hauberk (record BLOB)");
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg)
+    check(sqlite3_db_config(db_.get(), SQLITE_DBCONFIG_DEFENSIVE, 1, nullptr));  // no SQL can damage the file
     const auto refuse = [](sqlite3_context* call, int /*count*/, sqlite3_value** /*values*/) {
       sqlite3_result_error(call, "that function may differ between members: pass its value", -1);
     };
