@@ -136,6 +136,7 @@ const uuid& recorder::history_of(const witness& who, position_t where) const {
   if (is_filed(who, where)) return who.filed.history;
   if (!who.history.is_nil()) return who.history;
   const bool was_overruled = who.view && chronicle_.forced.contains(who.view->history);
+  if (who.view && !was_overruled) return who.view->history;
   return was_overruled && chronicle_.is_void(who.view->history, where - 1) ? who.view->history
                                                                            : who.recovered.history;
 }

@@ -166,7 +166,8 @@ bool policy_steps::is_settled_by_following(const mesh::told_policy& told) const 
   if (told.text.empty() || (told.is_member == strand_.is_primary && !is_new)) return false;
   std::string own = after_following(told);
   if (settings_.follows_timing) own = with_timing(own, told.text);
-  if (settings_.follows_durability && told.is_member != strand_.is_primary)
+  // A member cannot know whether the peer follows. If it does not, its own log warns.
+  if (told.is_member ? settings_.follows_durability && !strand_.is_primary : strand_.is_primary)
     own = with_durability(own, told.text);
   return own == told.text;
 }

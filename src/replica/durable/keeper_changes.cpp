@@ -39,7 +39,17 @@ std::optional<keeper_set> keeper_changes::next_step() const {
   keeper_set made = newest.keepers;
   made.next = my_.wants_durability(my_.views.newest) ? wanted() : std::vector<keeper>();
   made.is_changing = true;
-  return made.next == made.now ? std::nullopt : std::optional(std::move(made));
+  return made.next == made.now || !can_store(made.next) ? std::nullopt : std::optional(std::move(made));
+}
+
+// Otherwise a change to these keepers would stop a group that can go on as it is.
+bool keeper_changes::can_store(const std::vector<keeper>& keepers) const {
+  std::uint32_t weight = 0;
+  for (const keeper& one : keepers) {
+    const member* m = my_.views.newest->find_name(one.name);
+    if (m != nullptr && storing_.said_by(*m).id == one.id) weight += one.weight;
+  }
+  return keepers.empty() || weight >= quorum_of(keepers);
 }
 
 // Nothing rests on the keepers yet, so those that go are simply replaced.

@@ -42,6 +42,7 @@ class keeper_changes {
 
  private:
   void note_awaited(const std::vector<keeper>& keepers);
+  [[nodiscard]] bool can_store(const std::vector<keeper>& keepers) const;
   [[nodiscard]] bool is_banned(const std::string& name) const;
   [[nodiscard]] bool is_dismissed(const keeper& one) const;
   [[nodiscard]] std::vector<keeper> with_dropped(std::vector<keeper> all) const;

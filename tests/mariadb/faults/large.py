@@ -156,7 +156,7 @@ def thin_volume(pool, volume):
 
 
 @fault("thin-volume", "a volume accepts writes, and fails them later: no large transaction is only"
-       " in a file there")
+       " in a file there", options="pc.durable=no")  # the pool is a RAM disk
 def failing_later(cluster, _):
     pool, volume = cluster.folder / "pool", cluster.folder / "thin"
     first = cluster.servers[0]
@@ -169,5 +169,6 @@ def failing_later(cluster, _):
         cluster.wait_synced()
         with filled([pool]), step("n1 writes it"):
             _, files = peaks_during(commit_everywhere, cluster)
-            demand(f"only the others have had it in files: {files}", not files[0] and all(files[1:]))
+            with_room = 40 // 8
+            demand(f"only the others have had it in files: {files}", files[0] <= with_room < min(files[1:]))
         cluster.check_equal()

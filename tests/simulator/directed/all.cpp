@@ -191,6 +191,7 @@ constexpr scenario all[] = {
     {"last_of_three_leaves_at_once", last_of_three_leaves_at_once, plain<3>},
     {"only_keeper_leaves_beside_a_newcomer", only_keeper_leaves_beside_a_newcomer, plain<2>},
     {"restart_far_behind_the_files", restart_far_behind_the_files, small_windows<3>},
+    {"heavy_keeper_returns_light", heavy_keeper_returns_light, plain<3>},
     {"views_leave_the_window", views_leave_the_window, tiny_windows<3>},
     {"removed_before_it_is_stored", removed_before_it_is_stored, plain<3>},
     {"leader_waits_for_the_disks", leader_waits_for_the_disks, plain<3>},

@@ -150,6 +150,20 @@ void last_of_three_leaves_at_once(stage& s) {
   s.settle();
 }
 
+// A is a quorum by a weight that it got while it ran. It comes back alone, with the weight of its options.
+void heavy_keeper_returns_light(stage& s) {
+  const machine_list all = form_durable(s);
+  s.at(0).ask(replica::weight_change{s.status(0).self, 3});
+  s.expect([&] { return s.weight(0, 0) == 3; });
+  s.wait(2 * s.suspect());
+  cut_power(s, all);
+  s.arrive();
+  bring_back(s, {0});
+  demand_primary(s, {0});
+  s.wait(2 * s.suspect());
+  write(s, 0, 1);
+}
+
 // A is the only keeper, and leaves as soon as B has a vote. B goes on.
 void only_keeper_leaves_beside_a_newcomer(stage& s) {
   configure_durable(s);

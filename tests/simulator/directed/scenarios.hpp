@@ -53,6 +53,7 @@ void leavers_wait_for_the_keepers(stage& s);
 void last_of_three_leaves_at_once(stage& s);
 void only_keeper_leaves_beside_a_newcomer(stage& s);
 void restart_far_behind_the_files(stage& s);
+void heavy_keeper_returns_light(stage& s);
 void views_leave_the_window(stage& s);
 void removed_before_it_is_stored(stage& s);
 void leader_waits_for_the_disks(stage& s);

@@ -28,6 +28,7 @@ std::string key_file(std::uint64_t number) {
 std::string file_options::text() const {
   std::string all = size == nullptr ? "" : std::string(";gcache.size=") + size;
   if (has_other_policy) all += ";gcs.fc_policy=evict";
+  if (has_third_policy) all += ";socket.ssl_compression=lz4";
   const std::uint64_t first = key == 0 ? 1 : key;
   if (key != 0) all += ";gcache.encryption=yes";
   if (key != 0 || names_all_keys) all += ";gcache.encryption_key_file=" + key_file(first);

@@ -40,6 +40,7 @@ struct file_options {
   std::uint64_t key = 0;          ///< from 1; 0: no encryption
   bool names_all_keys = false;    ///< so the file opens whichever it has
   bool has_other_policy = false;  ///< not of that file: an option that has to be the same at all nodes
+  bool has_third_policy = false;  ///< another such option
 
   /// Begins with a semicolon. The files that it names exist then.
   [[nodiscard]] std::string text() const;

@@ -71,7 +71,8 @@ void administrator::bootstrap_with_other_policy() {
   judge(false, false);
 }
 
-// After a crash it forces one node with an edited option. The others are a quorum, and get no link with it.
+// After a crash it forces one node with an edited option. The others are a quorum. They take that option
+// over and join, or have an edit of their own and get no link with it.
 void administrator::force_with_other_policy() {
   if (group_.nodes.size() < 3) return;
   group_.time.say("", "-- the operator begins to force with other options --");
@@ -83,14 +84,21 @@ void administrator::force_with_other_policy() {
   first.history_options.has_other_policy = true;
   start(first, {.forces = true});
   group_.run_until([&] { return first.serves(); }, stop_max);
-  for (node* one : shuffled()) start(*one);
-  if (group_.run_until([this] { return std::ranges::count_if(group_.nodes, &node::serves) > 1; }, 20s))
-    fail("silent_loss", "a second group is re-formed beside one in reach:" + group_.describe());
-  for (node* one : group_.nodes) {
-    one->history_options.has_other_policy = true;
-    if (one != &first) stop_in_order(*one);
+  if (chance_.percent(50)) {
+    for (node* one : shuffled()) {
+      one->history_options.has_third_policy = one != &first;
+      start(*one);
+    }
+    if (group_.run_until([this] { return std::ranges::count_if(group_.nodes, &node::serves) > 1; }, 20s))
+      fail("silent_loss", "a second group is re-formed beside one in reach:" + group_.describe());
+    for (node* one : group_.nodes) {
+      one->history_options.has_other_policy = true;
+      one->history_options.has_third_policy = false;
+      if (one != &first) stop_in_order(*one);
+    }
   }
   bring_up(force::needless);
+  for (node* one : group_.nodes) one->history_options.has_other_policy = true;  // as the manual asks
   judge(false, false);
 }
 

@@ -95,6 +95,7 @@ void* mariadb::find_symbol(const std::string& name) {
       {"my_uuid",
        address_of(+[](unsigned char* into) { std::ranges::copy(uuid_of(0, self().home_.starts), into); })},
       {"my_free", address_of(+[](const void* /*text*/) {})},
+      {"global_query_id", &next_query_id_},
       {"server_id", &server_id_},
       {"wsrep_gtid_domain_id", &gtid_domain_},
       {"wsrep_gtid_server", &store_.counter},

@@ -2,6 +2,7 @@
 // provider's, from the threads and in the order that the server does (src/wsrep/statuses.md).
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <optional>
@@ -119,6 +120,7 @@ class mariadb {
   const char* unset_text_ = nullptr;
   unsigned long fragment_store_ = 1;
   unsigned long server_id_;
+  std::atomic<std::int64_t> next_query_id_{1};  ///< only the provider uses it
   std::uint32_t gtid_domain_;
 };
 
