@@ -20,6 +20,9 @@ if(HAUBERK_TOOL)
   set_tests_properties(scan PROPERTIES LABELS tool TIMEOUT 120 COST 100 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>"
     PASS_REGULAR_EXPRESSION "scan: all as it should be" SKIP_REGULAR_EXPRESSION "scan: SKIPPED")
 
+  add_test(NAME mishaps COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mishaps.sh)
+  set_tests_properties(mishaps PROPERTIES LABELS tool TIMEOUT 120 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")
+
   foreach(check admission outage own_name paths)
     add_test(NAME ${check} COMMAND ${PROJECT_SOURCE_DIR}/tests/network/${check}.sh)
     set_tests_properties(${check} PROPERTIES LABELS tool TIMEOUT 120 SKIP_RETURN_CODE 77

@@ -55,6 +55,26 @@ TEST_F(Rehearsal, EveryKindThatLinksIsTaken) {
   }
 }
 
+TEST_F(Rehearsal, AChainThatIsTooLongIsNotBlamedOnTheKey) {
+  const settings from = ca_.node("db1").settings();
+  for (int i = 0; i < 300; ++i)
+    std::ofstream(from.cert_file, std::ios::app) << std::ifstream(from.ca_file).rdbuf();
+  EXPECT_THAT(test::load_error(from).text, HasSubstr("its chain of 301 certificates"));
+}
+
+// Each would be searched to the end of the file, which takes minutes.
+TEST_F(Rehearsal, ManyBlocksWithoutAnEndAreRefusedAtOnce) {
+  settings from = ca_.node("db1").settings();
+  from.ca_file = dir_ / "open.pem";
+  {
+    std::ofstream file(from.ca_file);
+    for (int i = 0; i < 140'000; ++i) file << "-----BEGIN CERTIFICATE-----\n";
+  }
+  const std::clock_t began = std::clock();
+  EXPECT_THAT(test::load_error(from).text, HasSubstr("has no END line"));
+  EXPECT_LT(std::clock() - began, 20 * CLOCKS_PER_SEC);
+}
+
 // The dates are judged by the time that is given, as everything else that is loaded.
 TEST_F(Rehearsal, KnowsNoClock) {
   const settings from = ca_.node("db1").settings();

@@ -1,4 +1,5 @@
 // Both sides of a join: `admission` at the leader, and `joining`.
+#include "base/limits.hpp"
 #include "unit/replica/parts/one_member.hpp"
 
 namespace hauberk::replica::parts {
@@ -35,6 +36,15 @@ TEST_F(admitting, needs_links_with_all_and_gives_no_weight_yet) {
   ASSERT_EQ(names_of(next.members), "abcd");
   EXPECT_TRUE(next.members.back().catching_up);
   EXPECT_EQ(next.members.back().weight, 0);
+}
+
+TEST_F(admitting, tells_a_joiner_that_the_group_is_full) {
+  ASSERT_TRUE(admission_.handle(peer_of('d'), asked_));
+  view next = *my_.views.newest;
+  next.members.resize(base::limits::members_max, next.members.back());
+  admission_.admit(next);
+  EXPECT_EQ(next.members.size(), base::limits::members_max);
+  EXPECT_EQ(refusal(), errc::refused);
 }
 
 TEST_F(admitting, refuses_a_state_of_another_history) {
