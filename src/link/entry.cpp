@@ -40,7 +40,7 @@ void link::machine::handle_lookup(bool is_listed) {
 
 void link::machine::accept(const mesh::hello& theirs) {
   if (other_policy) {
-    theirs_is = {theirs.policy_text, theirs.anchors, theirs.is_member};
+    theirs_is = {theirs.policy_text, theirs.anchors, theirs.is_member, theirs.policy_number};
     return refuse(*other_policy);
   }
   if (!how.expects.empty() && theirs.name != how.expects) return refuse(other_node(how.expects, theirs));

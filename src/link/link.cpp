@@ -225,7 +225,8 @@ void link::machine::refuse(const refusal& why) {
           is_for_policy ? std::move(theirs_is) : mesh::told_policy());
   if (!pipe.is_ready()) return;
   mesh::goodbye last{static_cast<std::uint32_t>(why.code), why.there};
-  if (is_for_policy) last.policy = {by->mine.policy_text, by->mine.anchors, by->mine.is_member};
+  if (is_for_policy)
+    last.policy = {by->mine.policy_text, by->mine.anchors, by->mine.is_member, by->mine.policy_number};
   if (unadmitted) {
     last.policy.is_member = by->mine.is_member;  // so that it bootstraps no second group
     last.secret_digest = by->mine.secret_digest;

@@ -38,9 +38,10 @@ struct hello {
   std::optional<recovered_position> asks_past{};
   std::optional<recovered_position> has{};  ///< with `asks_state`: the state that the sender has
   std::optional<std::uint8_t> segment{};    ///< nothing = an older version, which cannot forward
-  std::string secret{};         ///< from the sender's state file; only the side that dials tells it
-  std::string secret_digest{};  ///< SHA-256 of that, in hex; older versions have neither
-  bool has_peers = false;       ///< its gmcast.peers is not empty
+  std::string secret{};             ///< from the sender's state file; only the side that dials tells it
+  std::string secret_digest{};      ///< SHA-256 of that, in hex; older versions have neither
+  bool has_peers = false;           ///< its gmcast.peers is not empty
+  std::uint64_t policy_number = 0;  ///< that the group has given this policy; 0 = none
 
   bool operator==(const hello&) const = default;
 };
@@ -54,6 +55,7 @@ struct told_policy {
   std::string text{};
   std::vector<base::anchor_id> anchors{};  ///< as in a hello
   bool is_member = false;                  ///< the same
+  std::uint64_t number = 0;                ///< the same
 
   bool operator==(const told_policy&) const = default;
 };

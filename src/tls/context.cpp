@@ -403,6 +403,10 @@ bool context::is_revoked(const certificate& shown) const {
   });
 }
 
+bool context::has_local_list() const {
+  return std::ssize(state_->revoked) > std::ranges::count_if(lists(), &revocation_list::may_be_told);
+}
+
 std::string summary(const certificate& of) {
   return "certificate " + of.subject + " (" + (of.names.empty() ? "no names" : base::join(of.names, ", ")) +
          "), serial " + of.serial + ", valid until " + date_text(of.not_after);

@@ -77,6 +77,8 @@ class context {
   [[nodiscard]] context with_lists(const std::vector<base::buffer>& told) const;
   /// Whether a list has the certificate of this issuer and serial.
   [[nodiscard]] bool is_revoked(const certificate& shown) const;
+  /// A CRL is in force that peers do not hear of.
+  [[nodiscard]] bool has_local_list() const;
 
   struct state;
   [[nodiscard]] const state& inside() const { return *state_; }

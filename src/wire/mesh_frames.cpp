@@ -189,6 +189,7 @@ void put(Frame& frame, const mesh::hello& what) {
   into.set_asks_state(what.asks_state);
   put_anchors(into.mutable_anchors(), what.anchors);
   into.set_is_member(what.is_member);
+  into.set_policy_number(what.policy_number);
   if (!what.stream.is_nil()) put(into.mutable_stream(), what.stream);
   into.set_goes_on(what.goes_on);
   into.set_keeps_streams(what.keeps_streams);
@@ -220,6 +221,7 @@ void put(Frame& frame, const mesh::goodbye& what) {
   *told.mutable_text() = what.policy.text;
   put_anchors(told.mutable_anchors(), what.policy.anchors);
   told.set_is_member(what.policy.is_member);
+  told.set_number(what.policy.number);
 }
 
 void put(Frame& frame, const mesh::peers& what) {
@@ -263,6 +265,7 @@ mesh::hello take(taker& with, const Hello& from) {
   made.asks_state = from.asks_state();
   made.anchors = take_anchors(with, from.anchors());
   made.is_member = from.is_member();
+  made.policy_number = from.policy_number();
   if (!from.stream().empty()) made.stream = with.id(from.stream());
   made.goes_on = from.goes_on();
   made.keeps_streams = from.keeps_streams();
@@ -283,7 +286,7 @@ mesh::goodbye take(taker& with, const Goodbye& from) {
   return {from.reason(),
           with.reason(from.text()),
           {with.text("the length of a policy", told.text(), policy_text_bytes_max),
-           take_anchors(with, told.anchors()), told.is_member()},
+           take_anchors(with, told.anchors()), told.is_member(), told.number()},
           take_digest(with, from.secret_digest())};
 }
 

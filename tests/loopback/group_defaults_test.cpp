@@ -136,6 +136,19 @@ TEST_F(GroupDefaults, AFormerMemberRejoinsWhateverThePolicyHasDone) {
   EXPECT_FALSE(at("db3")->wait_primary(2s)) << "an option that was edited still counts";
 }
 
+TEST_F(GroupDefaults, AKeeperThatMissedAPolicyHelpsToReformTheGroup) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(has_keepers(3));
+  stop("db3");
+  ASSERT_TRUE(at("db1")->change_policy("socket.ssl_compression=zstd"));
+  const std::vector<seen_message> all = write("db1", 1);
+  crash_all();
+  for (const char* name : {"db1", "db3"}) restart(name);
+  expect_messages("db3", all);
+  ASSERT_TRUE(at("db3")->wait_primary(30s));
+  EXPECT_EQ(*at("db3")->get_option("socket.ssl_compression"), "zstd");
+}
+
 TEST_F(GroupDefaults, AGroupThatIsSwitchedOffStaysSoWhileAMemberHasSeenThat) {
   common_ = brief;
   form({"db1", "db2"});

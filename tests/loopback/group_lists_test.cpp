@@ -82,8 +82,9 @@ TEST_F(GroupLists, OneThatCannotSpreadGetsItsMemberEvicted) {
   ASSERT_NO_FATAL_FAILURE(begin_with());
   end_load();
   authority_.revoke(at_[2].now.cert);
-  std::ofstream(authority_.dir() / "number") << std::string(42, '7') << "\n";
-  ASSERT_NO_FATAL_FAILURE(load(0, authority_.list()));
+  std::ofstream(authority_.dir() / "ca.cnf", std::ios::app)
+      << "[part]\nissuingDistributionPoint=critical,@point\n[point]\nonlyuser=FALSE\n";
+  ASSERT_NO_FATAL_FAILURE(load(0, authority_.list("-crldays 30 -crlexts part")));
   EXPECT_TRUE(nodes_[1]->log().wait_members({"db1", "db2"}));
   EXPECT_TRUE(says("evicted: db3 (by db1: its certificate is revoked"));
 }

@@ -147,6 +147,17 @@ class guard {
   /// The files that `load` reads.
   [[nodiscard]] std::vector<std::string> files() const;
 
+  /// The newest policy of the group that this node knows.
+  void note_policy(std::string text, std::uint64_t number) {
+    const std::lock_guard hold(mutex_);
+    newest_policy_ = {std::move(text), number};
+  }
+  /// 0 for any other one.
+  [[nodiscard]] std::uint64_t number_of(const std::string& policy) const {
+    const std::lock_guard hold(mutex_);
+    return policy == newest_policy_.first ? newest_policy_.second : 0;
+  }
+
  private:
   struct told_list {
     base::buffer der;
@@ -186,6 +197,7 @@ class guard {
   std::condition_variable changed_;  // faces_.now
   common_settings local_;            // as configured, with the files as they were set since
   faces faces_;
+  std::pair<std::string, std::uint64_t> newest_policy_;
   std::uint64_t newest_ = 0;
 
   std::vector<base::anchor_id> known_anchors_, told_anchors_, dropped_anchors_, file_anchors_;

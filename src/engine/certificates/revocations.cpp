@@ -90,13 +90,13 @@ void revocations::follow() {
     review_at_ = std::min(review_at_, strand_.now + hearing);
     tell_revoked();
   }
+  evict_revoked();
   say();
 }
 
 void revocations::handle_time() {
   if (strand_.now >= review_at_) {
     review_at_ = base::never;
-    evict_revoked();
     strand_.transport->review();
   }
   if (strand_.now >= spread_.next_deadline()) {
@@ -118,10 +118,12 @@ void revocations::say() {
 // The other members do not hear of a CRL that cannot be passed on. They would relay for whom it revokes.
 void revocations::evict_revoked() {
   const auto view = strand_.replica->current_view();
-  if (!view || std::ranges::all_of(guard_.lists(), &tls::revocation_list::may_be_told)) return;
-  for (const std::string& name : revoked_members_) {
+  const auto in_force = guard_.current();
+  if (!view || !in_force->security || !in_force->security->has_local_list()) return;
+  const auto is_revoked = [&](const tls::certificate& one) { return in_force->security->is_revoked(one); };
+  for (const std::string& name : connections_.names_of(is_revoked)) {
     const replica::member* const revoked = view->find_name(name);
-    if (revoked != nullptr && name != settings_.name)
+    if (revoked != nullptr)
       changes_.ask(replica::eviction{revoked->seat, name, "its certificate is revoked"}, {});
   }
 }

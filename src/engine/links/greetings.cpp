@@ -49,6 +49,7 @@ link::face greetings::face_of(const protection& by) const {
   made.mine.segment = settings_.replication.segment;
   made.mine.policy_digest = by.policy_digest;
   made.mine.policy_text = by.policy_text;
+  made.mine.policy_number = guard_.number_of(by.policy_text);
   made.mine.permits_plaintext = !by.security;
   made.mine.is_member = submissions_.is_primary();
   roster_.introduce(made.mine);

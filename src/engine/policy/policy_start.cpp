@@ -19,6 +19,7 @@ result<void> policy_steps::begin(replica::identity& who) {
     before = with_timing(before, configured);
   guard_.know_anchors(kept_.saved().anchors, kept_.saved().dropped);
   followed_ = known.text;
+  note_newest(known.text, known.number);
   stated_ = without_anchors(stated);
   stated_before_ = before.empty() ? stated_ : before;
   if (is_encrypted(known.text)) other_ = with_anchors(with_durability(configured, known.text), known.text);

@@ -10,8 +10,21 @@ namespace hauberk::engine {
 
 void policy_steps::follow(replica::view_ptr what) {
   wanted_ = std::move(what);
+  note_newest(wanted_->policy.text, wanted_->policy.number);
   stated_before_ = stated_;  // the group has what was edited
   follow();
+}
+
+void policy_steps::note_newest(const std::string& text, std::uint64_t number) {
+  number_ = number;
+  guard_.note_policy(text, number);
+}
+
+// After a crash of all nobody is a member, and one keeper may have missed a change.
+bool policy_steps::is_groups_policy(const mesh::told_policy& told) const {
+  const bool is_newer =
+      told.number >= number_ && told.number > guard_.number_of(guard_.current()->policy_text);
+  return told.is_member || (!followed_.empty() && is_newer);
 }
 
 // Each step that has to be taken, one at a time: what is loaded off the strand comes back to `hear_loaded`.
@@ -104,12 +117,13 @@ void policy_steps::prove() {
   strand_.replica->handle_policy_proof(strand_.now, wanted_->policy.prepared_in, state, std::move(missing));
 }
 
-// What this node goes by once it has taken over all that it may from a peer, apart from trust anchors. Only a
-// member counts: a node that waits with `pc.durable=no` must not make a new group one in memory.
+// What this node goes by once it has taken over all that it may from a peer, apart from trust anchors. A new
+// node follows only a member: a peer that waits with `pc.durable=no` must not make a new group one in memory.
 std::string policy_steps::after_following(const mesh::told_policy& told) const {
   std::string own = guard_.current()->policy_text;
   const protection_ptr prepared = guard_.prepared();
-  if (!told.is_member || strand_.is_primary || (prepared != nullptr && prepared->policy_text == told.text))
+  if (!is_groups_policy(told) || strand_.is_primary ||
+      (prepared != nullptr && prepared->policy_text == told.text))
     return own;
   if (replica::wants_durability(told.text) && !then_.obstacle_to_durability().empty()) return own;
   const bool is_former_member = !followed_.empty();
@@ -128,11 +142,13 @@ void policy_steps::hear(const mesh::told_policy& told, bool is_dialled) {
   const std::string difference = link::policy_difference(own, now->policy_text, "in the group", "here");
   if (difference.empty() && (wanted_ || !now->security || !is_encrypted(told.text))) return;
   const bool is_of_old_version = told.anchors.empty();
-  if (!told.is_member && !is_of_old_version) return;
+  if (!is_groups_policy(told) && !is_of_old_version) return;
   if (told.text == now->policy_text || told.text == declined_ ||
       without_anchors(told.text) != without_anchors(own))
     return;
+  if (guard_.number_of(other_) != 0) other_ = now->policy_text;  // the try is over
   wanted_ = nullptr;  // the group has changed its policy without this node
+  note_newest(told.text, told.number);
   adopt(told, difference.empty() ? "" : "the group's settings, and connects again: " + difference);
 }
 
@@ -142,7 +158,9 @@ void policy_steps::try_other_policy() {
   const bool is_alone = !wanted_ && strand_.mesh->names().empty();
   if (!is_alone || is_loading_ || strand_.now < tries_other_at_ || !is_encrypted(other_) || other_ == own)
     return;
-  tries_other_at_ = strand_.now + settings_.replication.suspect_timeout;
+  // It keeps the saved one much longer, so that two nodes that both try meet there.
+  const bool returns_to_saved = guard_.number_of(other_) != 0;
+  tries_other_at_ = strand_.now + (returns_to_saved ? 10 : 1) * settings_.replication.suspect_timeout;
   const std::string other = std::exchange(other_, own);
   adopt({other}, "its other settings for a try: " + link::policy_difference(other, own, "now", "before"));
 }

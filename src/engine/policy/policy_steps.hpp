@@ -69,6 +69,8 @@ class policy_steps {
   void follow();
   void load(std::uint64_t prepared_in, const std::string& text);
   void hear_loaded(std::uint64_t prepared_in, result<void> done);
+  void note_newest(const std::string& text, std::uint64_t number);
+  [[nodiscard]] bool is_groups_policy(const mesh::told_policy& told) const;
   [[nodiscard]] std::string after_following(const mesh::told_policy& told) const;
   void adopt(const mesh::told_policy& told, const std::string& what);
   void hear_adopted(const std::string& text, const std::string& what, const result<void>& done);
@@ -89,7 +91,8 @@ class policy_steps {
   std::string followed_;                   // the group's policy when this node was last in it
   std::string declined_;                   // a policy that was told, and is of no use here
   std::string stated_before_, stated_;     // see `load_known`
-  std::string other_;  // of the saved policy and that of the options, the one not in force
+  std::string other_;         // of the saved policy and that of the options, the one not in force
+  std::uint64_t number_ = 0;  // of the newest policy that this node knows
   base::time_point tries_other_at_{};
   bool is_timing_edited_ = false;
 };

@@ -150,6 +150,14 @@ void keep_bounds(std::map<std::string, told_list>& all) {
   }
 }
 
+/// OpenSSL passes over such a list.
+bool needs_other_lists(const X509_CRL* list) {
+  const std::unique_ptr<ISSUING_DIST_POINT, freer<ISSUING_DIST_POINT_free>> point(
+      static_cast<ISSUING_DIST_POINT*>(
+          X509_CRL_get_ext_d2i(list, NID_issuing_distribution_point, nullptr, nullptr)));
+  return point != nullptr && (point->indirectCRL > 0 || point->onlysomereasons != nullptr);
+}
+
 /// By the clock that OpenSSL has judged it by.
 bool begins_soon(const X509_CRL* list, X509_STORE_CTX* about) {
   if (list == nullptr) return false;
@@ -176,10 +184,14 @@ result<std::vector<signed_list>> read_revocations(const settings& from, const ma
     auto signer = signer_of(list.get(), about);
     if (!signer) return signer.error();
     const std::string issuer = name_text(X509_CRL_get_issuer(list.get()));
-    if (scope_of(list.get()) == scope::changes)
+    if (scope_of(list.get()) == scope::changes || needs_other_lists(list.get()))
       return about.wrong(errc::bad_file, "a CRL of " + issuer +
-                                             " is a delta CRL, whose entries would not count: use only the "
-                                             "full CRL, with all revoked certificates");
+                                             " is a delta CRL, an indirect one or one for some reasons only, "
+                                             "whose entries would not count: use the CA's full CRL");
+    if (scope_of(list.get()) == scope::part)
+      words(base::level::warning, about.line("the CRL of " + issuer +
+                                             " has an issuing distribution point, so it is in force only at "
+                                             "this node: put it into socket.ssl_crl of every node"));
     if (*signer == nullptr)
       words(base::level::warning,
             about.line("the revocation list of " + issuer +

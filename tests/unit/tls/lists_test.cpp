@@ -178,6 +178,10 @@ TEST_F(Lists, APartOfAListIsNoList) {
   const auto loaded = context::load(with(good, both), std::time(nullptr), ear.logger());
   ASSERT_FALSE(loaded);
   EXPECT_THAT(loaded.error().text, HasSubstr("is a delta CRL"));
+  std::ofstream(authority.dir() / "ca.cnf", std::ios::app)
+      << "[indirect]\nissuingDistributionPoint=critical,@others\n[others]\nindirectCRL=TRUE\n";
+  EXPECT_THAT(test::load_error(with(good, authority.list("-crldays 30 -crlexts indirect"))).text,
+              HasSubstr("an indirect one"));
 }
 
 TEST_F(Lists, ASharedPairVouchesForNoList) {
