@@ -19,32 +19,33 @@ constexpr std::size_t tables_named_max = 10;
 
 // An account that may not read mysql.global_priv would see only some tables. A unique key without NULL counts
 // as a primary one, also in `column_key`. The engines that are left out keep no rows at this server.
+// Without BINARY, names that differ only in case would be equal.
 constexpr const char* tables_query = R"sql(
-SET SESSION wsrep_sync_wait = 0, max_statement_time = 20;
+SET SESSION wsrep_sync_wait = 0, max_statement_time = 20, sql_select_limit = 18446744073709551615;
 SELECT 1 FROM mysql.global_priv LIMIT 0;
 SELECT IF(engine = 'InnoDB', 'key', 'engine'), CONCAT(table_schema, '.', table_name, IF(engine = 'InnoDB', '', CONCAT(' (', engine, ')')))
 FROM information_schema.tables
-WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
+WHERE BINARY table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
   AND engine NOT IN ('BLACKHOLE', 'FEDERATED', 'SPIDER')
-  AND (engine != 'InnoDB' OR table_type != 'SEQUENCE' AND (table_schema, table_name) NOT IN
-    (SELECT table_schema, table_name FROM information_schema.columns WHERE column_key = 'PRI'))
+  AND (engine != 'InnoDB' OR table_type != 'SEQUENCE' AND (BINARY table_schema, BINARY table_name) NOT IN
+    (SELECT BINARY table_schema, BINARY table_name FROM information_schema.columns WHERE column_key = 'PRI'))
 ORDER BY 2;
 SELECT 'foreign', CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns
 WHERE (data_type IN ('uuid', 'inet4', 'inet6') OR data_type = 'char' AND character_octet_length > character_maximum_length)
   AND (SELECT variable_value FROM information_schema.global_status WHERE variable_name = 'wsrep_protocol_application') < 5
-  AND (table_schema, table_name, column_name) IN
-    (SELECT table_schema, table_name, column_name FROM information_schema.key_column_usage WHERE referenced_table_name IS NOT NULL)
+  AND (BINARY table_schema, BINARY table_name, column_name) IN
+    (SELECT BINARY table_schema, BINARY table_name, column_name FROM information_schema.key_column_usage WHERE referenced_table_name IS NOT NULL)
 ORDER BY 2;
 SELECT 'hash', CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns
-WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND collation_name NOT LIKE '%nopad_bin'
-  AND (table_schema, table_name, column_name) IN
-    (SELECT table_schema, table_name, column_name FROM information_schema.statistics WHERE NOT non_unique AND index_type = 'HASH')
+WHERE BINARY table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND collation_name NOT LIKE '%nopad_bin'
+  AND (BINARY table_schema, BINARY table_name, column_name) IN
+    (SELECT BINARY table_schema, BINARY table_name, column_name FROM information_schema.statistics WHERE NOT non_unique AND index_type = 'HASH')
 ORDER BY 2;
 SELECT 'blank', CONCAT_WS('.', table_schema, table_name, column_name) FROM information_schema.columns
-WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND collation_name NOT LIKE '%nopad%'
+WHERE BINARY table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema') AND collation_name NOT LIKE '%nopad%'
   AND data_type NOT IN ('char', 'enum', 'set')
-  AND (table_schema, table_name, column_name) IN
-    (SELECT table_schema, table_name, column_name FROM information_schema.statistics WHERE NOT non_unique AND index_type = 'BTREE')
+  AND (BINARY table_schema, BINARY table_name, column_name) IN
+    (SELECT BINARY table_schema, BINARY table_name, column_name FROM information_schema.statistics WHERE NOT non_unique AND index_type = 'BTREE')
 ORDER BY 2)sql";
 
 /// A kind of row that the query gives, and the warning for such rows.

@@ -11,6 +11,7 @@ TABLES = ("CREATE TABLE hauberk.things (id UUID PRIMARY KEY, n INT)",
           "CREATE TABLE hauberk.parts (id INT PRIMARY KEY, thing UUID REFERENCES things (id))",
           "CREATE TABLE hauberk.words (id INT PRIMARY KEY, short VARCHAR(9) UNIQUE, wide TEXT UNIQUE,"
           " exact VARCHAR(9) COLLATE utf8mb4_nopad_bin UNIQUE, fixed CHAR(9) UNIQUE)",
+          "CREATE TABLE hauberk.Things (id VARCHAR(9), n INT PRIMARY KEY)",
           "INSERT INTO hauberk.things VALUES ('61000000-0000-4000-8000-000000000001', 0)")
 
 
@@ -67,7 +68,8 @@ def keys(cluster, given):
     with step("doctor names the unsafe columns, and no others"):
         said = " ".join(doctor(cluster, first).split())
         for column, is_unsafe in (("parts.thing", not is_new), ("words.short", True), ("words.wide", True),
-                                  ("words.exact", False), ("words.fixed", False), ("things.id", False)):
+                                  ("words.exact", False), ("words.fixed", False), ("things.id", False),
+                                  ("Things.id", False)):
             demand(f"{column}: {said}", (f"hauberk.{column}" in said) == is_unsafe)
     if is_new and given.older:
         with step("a transaction from before the change meets one from after it"):

@@ -182,7 +182,9 @@ class examination {
     if (member.is == standing::no_quorum && now_.primaries() > 0)
       add_absence(member, "member_cut_off", " is cut off from the primary",
                   "It runs, but has no quorum and commits nothing. The others continue without it.",
-                  "Repair the network between " + name + " and the others. It then rejoins by itself.");
+                  "Read the log of " + name +
+                      ": the network may fail, or the others refuse it, as for a revoked certificate. It "
+                      "rejoins by itself once that is mended.");
     if (member.is == standing::waiting && now_.primaries() > 0 && !is_too_old(member))
       add_absence(member, "member_waiting", " runs, but has not joined yet",
                   cause_of_waiting(member).empty()
