@@ -66,7 +66,11 @@ host = Host(struct_size=c.sizeof(Host), log=LOG(lambda context, level, line: pri
 call("hauberk_join", sys.argv[2].encode(), None, c.byref(host), c.byref(group))
 text = sys.argv[3].encode()
 left = int(sys.argv[4]) if len(sys.argv) > 4 else 0
-call("hauberk_broadcast", group, text, c.c_size_t(len(text)), None)
+NOT_PRIMARY = 1  # as for a moment when others join whose links are not made yet
+while (sent := hauberk.hauberk_broadcast(group, text, c.c_size_t(len(text)), None, c.byref(why))) == NOT_PRIMARY:
+    call("hauberk_wait_primary", group, c.c_int64(30000))
+if sent != 0:
+    sys.exit(f"hauberk_broadcast: {why.text.decode()}")
 while True:
     event = receive()
     if event.view:
