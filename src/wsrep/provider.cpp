@@ -330,10 +330,13 @@ abi::status provider::disconnect() {
   after_stays_ = stage::over;
   node_.decide(&stays::leave);
   state.stop();
-  // Who has an error put to the vote hears first how it ended: else it would take its data for bad.
-  constexpr auto vote_patience = 5s;
-  for (const auto until = os::now() + vote_patience; node_.ask(&votes::is_waited_for) && os::now() < until;)
-    os::sleep(10ms);
+  // Who has begun DDL, or has an error put to the vote, hears first how that has ended: else it would take
+  // its data for bad. The others need about as long for the statement as this server.
+  const auto began_at = os::now();
+  const auto has_begun_ddl = [this] { return node_.ask(&ddl_votes::has_begun) && !node_.has_failed(); };
+  while (has_begun_ddl() && node_.ddl.is_running()) os::sleep(10ms);
+  const auto until = os::now() + 5s + (os::now() - began_at);
+  while ((has_begun_ddl() || node_.ask(&votes::is_waited_for)) && os::now() < until) os::sleep(10ms);
   while (!node_.out.to() && !reader_->is_done()) os::sleep(1ms);  // it may be too late to stop joining
   // Perhaps the server never got as far as to have appliers. But a spool does not fit into memory.
   const auto is_spooling = [](const auto& in) { return in && in->metrics().spooled_bytes != 0; };

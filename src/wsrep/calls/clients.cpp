@@ -33,12 +33,16 @@ abi::status end_in_replay(const server& host) {
   return abi::node_failed;
 }
 
-void seal(transaction& one, const server& host, counters& counted,
-          const std::optional<wire::Nonblocking>& nonblocking = std::nullopt) {
+}  // namespace
+
+void clients::seal(transaction& one, const std::optional<wire::Nonblocking>& nonblocking) {
+  const server& host = of_.host;
+  counters& counted = of_.counted;
   const uuid& id = host.card.server;
   wire::Message about;
   if (nonblocking) *about.mutable_nonblocking() = *nonblocking;
-  if (is_part(one.flags)) about.set_server(id.bytes.data(), id.bytes.size());
+  if (one.ddl) *about.mutable_ddl() = *one.ddl;
+  if (is_part(one.flags) || one.ddl) about.set_server(id.bytes.data(), id.bytes.size());
   about.set_flags(one.flags);
   about.set_creates_table(one.creates_table);
   about.set_is_compared(one.is_compared);
@@ -59,8 +63,6 @@ void seal(transaction& one, const server& host, counters& counted,
       about.shared_size() + about.reference_size() + about.update_size() + about.exclusive_size();
   counted.keys += static_cast<std::uint64_t>(keys);
 }
-
-}  // namespace
 
 void clients::add_key(abi::handle& handle, std::span<const abi::buffer> parts, abi::key_type how) {
   if (handle.ours == nullptr) handle.ours = of_.running.obtain(handle.transaction).get();
@@ -170,7 +172,7 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
     one->has_parts = true;
   }
   if (ddl_option_ != ddl_option::no) add_mapped_tables(one->content);
-  seal(*one, of_.host, of_.counted);
+  seal(*one);
   pace_.wait(one->is_aborted);
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
@@ -208,7 +210,8 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
 }
 
 // While its statement runs mariabackup waits for it. So a change that waits for the backup has to go first.
-bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted) {
+bool clients::begin_creation(const transaction& one, const std::atomic<bool>* is_aborted) {
+  const position_t at = one.at;
   of_.schema.begin_pause();
   const bool is_in_turn = of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
                           of_.applied.wait(at - 1) == gate::end::passed &&
@@ -216,6 +219,7 @@ bool clients::begin_creation(position_t at, const std::atomic<bool>* is_aborted)
   of_.schema.end_pause();
   if (!is_in_turn) return false;
   of_.schema.keep_turn(at);
+  of_.folder.expect_change(last_statement(one.content.data()));
   if (of_.keep([at](folder_state& data) { return data.begin_change(at); })) return true;
   of_.lose(at);
   return false;
@@ -234,7 +238,7 @@ abi::status clients::enter_commit(const abi::handle& handle, const abi::meta& ab
   }
   const std::atomic<bool>* const is_aborted = &one->is_aborted;
   const bool is_in_turn = one->creates_table
-                              ? begin_creation(at, is_aborted)
+                              ? begin_creation(*one, is_aborted)
                               : of_.committed.wait(at - 1, is_aborted) == gate::end::passed &&
                                     (!one->needs_statement || await_statement(of_, at, is_aborted)) &&
                                     of_.commits.admit(at, is_aborted);
@@ -322,7 +326,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
   }
   abi::meta about{};
   describe(*one, about);
-  if (one->creates_table && !begin_creation(one->at, nullptr)) return in_doubt();
+  if (one->creates_table && !begin_creation(*one, nullptr)) return in_doubt();
   if (of_.applied.wait(one->at - 1) != gate::end::passed) return in_doubt();
   if (one->needs_statement && !await_statement(of_, one->at)) return in_doubt();
   if (one->source) of_.source.record_for_replay(*one->source);
@@ -342,6 +346,7 @@ abi::status clients::replay(const abi::handle& handle, void* applier) {
 abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& victim_at) {
   victim_at = abi::no_seqno;
   const auto one = of_.running.find(victim);
+  if (!one || one->has_parts) of_.ddl.note_victim();
   if (!one) return abi::ok;
   bool has_passed = false;
   {
@@ -378,94 +383,6 @@ abi::status clients::roll_back(std::uint64_t id) {
   if (of_.schema.is_changing())
     of_.keep([&](folder_state& data) { return data.note_abort({of_.host.card.server, id}); });
   return abi::ok;
-}
-
-// ---- changes that run alone ----
-
-abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key> keys,
-                                 std::span<const abi::buffer> data, std::uint32_t flags, abi::meta& about) {
-  about.at = nowhere;
-  const auto one = std::make_shared<transaction>(about.from.transaction);
-  if (!is_new(*one)) return abi::connection_failed;
-  one->client = client;
-  one->flags = flags | abi::isolated;
-  one->is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
-  for (const abi::key& key : keys) one->content.keys.add({key.parts, key.count}, abi::exclusive);
-  for (const abi::buffer& part : data) one->content.add(part.bytes, part.size);
-  // What it finds out about its table must not be overtaken by DDL that is open now.
-  if (const abi::status waited = of_.out.await_open_tables(*one); waited != abi::ok) return waited;
-  seal(*one, of_.host, of_.counted, choose_nonblocking(of_, ddl_option_, *one));
-  of_.schema.await_copies();
-  if (const abi::status sent = order(one, false); sent != abi::ok) return sent;
-  if (one->end != fate::passed && one->end != fate::lost) return abi::connection_failed;
-  auto beside = one->nonblocking ? std::make_unique<nonblocking_ddl>(of_, false) : nullptr;
-  const auto begin = [&] {
-    if (one->needs_statement && !await_statement(of_, one->at)) return false;
-    if (!beside) return of_.begin_change(one->at, one->content.data(), one->source.has_value());
-    one->nonblocking->may_meet_parts = one->is_ended_by_applier;
-    return beside->begin(one->at, one->content.data(), *one->nonblocking);
-  };
-  if (one->end != fate::passed || of_.applied.wait(one->at - 1) != gate::end::passed || !begin()) {
-    if (one->end == fate::passed) of_.lose(one->at);
-    if (await_closing()) return abi::connection_failed;
-    os::end_with(EXIT_FAILURE);  // no answer to this call makes the server end
-  }
-  describe(*one, about);
-  of_.ddl.begin_for_client(one->at, one->content.data(), one->is_compared);
-  if (beside) of_.ddl.compare_later();
-  const std::lock_guard hold(mutex_);
-  alone_[client] = {one, std::move(beside)};
-  of_.counted.open_changes = alone_.size();
-  return abi::ok;
-}
-
-abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
-  open_statement statement;
-  {
-    const std::lock_guard hold(mutex_);
-    auto found = alone_.extract(client);
-    if (!found.empty()) statement = std::move(found.mapped());
-    of_.counted.open_changes = alone_.size();
-  }
-  const auto& [one, beside] = statement;
-  if (!one) return abi::ok;
-  const bool is_applied = of_.is_shared(one->at, error);
-  const std::optional<ddl_outcome> outcome = of_.ddl.end();
-  if (beside) beside->end(outcome);
-  if (!beside || !beside->has_passed()) end_turn(*one, is_applied);
-  const bool is_told_of_success = beside && outcome && !outcome->has_failed;
-  if (beside && !await_barrier(one->at) && is_told_of_success) withhold_success();
-  return abi::ok;  // the statement is over. If this server is out of the group, it has said why
-}
-
-void clients::withhold_success() {
-  if (!of_.life().is_inconsistent() && await_closing()) return;
-  if (of_.life().is_inconsistent())
-    of_.host.log(log_level::error,
-                 "this server ends, since it could only tell its client that the DDL has succeeded");
-  os::end_with(EXIT_FAILURE);
-}
-
-bool clients::await_barrier(position_t change) {
-  std::optional<position_t> barrier = 0;
-  while (barrier == 0 && !of_.life().is_leaving() && !of_.has_failed())
-    barrier = of_.out.changes.await_barrier(change, os::now() + 100ms);
-  return barrier && *barrier != 0 && of_.applied.wait(*barrier) == gate::end::passed;
-}
-
-void clients::end_turn(transaction& one, bool is_applied) {
-  if (is_applied && one.source) of_.folder.doubt_for_a_while();  // its replica notes the position next
-  if (is_applied && one.is_ended_by_applier) {
-    of_.rest();
-    of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
-    one.released.put(true);
-    of_.applied.wait(one.at);
-  } else if (of_.end_change(is_applied)) {
-    of_.pass(one.at);
-  } else {
-    return of_.lose(one.at);
-  }
-  of_.pay_ballots();  // others may have told already that it failed there
 }
 
 // ---- reads ----

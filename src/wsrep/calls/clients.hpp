@@ -11,7 +11,9 @@
 #include <unordered_map>
 
 #include "wsrep/calls/ddl_choice.hpp"
+#include "wsrep/calls/ddl_origin.hpp"
 #include "wsrep/commit/pacing.hpp"
+#include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/node/node.hpp"
 #include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/os/threads.hpp"
@@ -50,27 +52,40 @@ class clients {
   [[nodiscard]] bool await_own_past(const transaction& waiting);
   /// False: it comes from a source, and the cluster has it already, or may have.
   [[nodiscard]] bool is_new(transaction& one);
+  void seal(transaction& one, const std::optional<wire::Nonblocking>& nonblocking = std::nullopt);
   void describe(const transaction& one, abi::meta& about) const;
   /// Sends it, again if need be, until its fate is known.
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
   /// Waits for the turn of a transaction that creates a table, and notes it as a change. False: it has none.
-  [[nodiscard]] bool begin_creation(position_t at, const std::atomic<bool>* is_aborted);
+  [[nodiscard]] bool begin_creation(const transaction& one, const std::atomic<bool>* is_aborted);
   /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
   /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
   /// Unless the call `may_fail`, the process ends in the first case, too.
   [[nodiscard]] bool await_closing(bool may_fail = true);
-  /// Of DDL that no commit has passed.
-  void end_turn(transaction& one, bool is_applied);
-  /// Until every server is sure to end that non-blocking DDL before it serves a fresh read. False: this
-  /// server will not hear of that.
-  [[nodiscard]] bool await_barrier(position_t change);
-  /// Returns only if the server has closed the client's connection.
-  void withhold_success();
 
+  // clients_ddl.cpp
   struct open_statement {
     std::shared_ptr<transaction> one;
-    std::unique_ptr<nonblocking_ddl> beside;  ///< null for plain DDL
+    std::unique_ptr<nonblocking_ddl> beside{};  ///< null for plain DDL
+    std::unique_ptr<ddl_origin> origin{};       ///< null if all servers run it at once
+    std::unique_ptr<ddl_turn> turn{};
   };
+  /// Makes it ready to be sent.
+  abi::status fill(open_statement& statement, std::span<const abi::key> keys,
+                   std::span<const abi::buffer> data);
+  /// Once its fate is known. False: it must not run.
+  [[nodiscard]] bool take_turn(open_statement& statement);
+  [[nodiscard]] bool begin_change(open_statement& statement);
+  /// Passes the position of a statement that its origin has refused.
+  void cancel(transaction& one);
+  /// False: this server has failed, and differs or may differ.
+  [[nodiscard]] bool follows_verdict(const transaction& one, const ddl_outcome& own, bool is_void);
+  /// Of DDL that no commit has passed.
+  void end_turn(transaction& one, bool is_applied);
+  /// Until the END of that non-blocking DDL is applied here. False: it will not be.
+  [[nodiscard]] bool await_end(position_t change);
+  /// To the client of a statement whose result here is not known to be the cluster's.
+  void tell_of_doubt(bool is_told_of_success);
 
   node& of_;
   std::atomic<ddl_option> ddl_option_{ddl_option::no};

@@ -33,6 +33,8 @@ std::string obstacle_in_session(node& at, const transaction& one) {
   const server_exports& names = at.host.names;
   if (names.replication.is_replica(names.own_session())) return "it comes from a source";
   if (has_table_locks(names)) return "its session is within LOCK TABLES";
+  if (!is_ascii(last_statement(one.content.data()).text) && may_have_signs_in_letters(names))
+    return "its character set is big5, cp932, gbk or sjis";
   if (one.content.size() > statement_bytes_max) return "it has more than 1 MiB";
   const bool may_have_parts = !at.folder.with(&folder_state::servers_with_parts).empty();
   return may_have_parts && has_fragments(names).value_or(true) ? "a streamed transaction is open" : "";
@@ -45,7 +47,7 @@ std::string close_tables(const node& at, const std::string& path, key_paths& key
   if (!std::ranges::all_of(*relatives, [](const std::string& one) { return names_in(one).has_value(); }))
     return "a table that is related by a foreign key has a name beyond ASCII";
   for (const std::string_view one : *relatives) {
-    const table_statement names = names_in(one).value_or(table_statement());
+    const table_name names = names_in(one).value_or(table_name());
     add_table_key(keys, names.database, names.table, abi::exclusive);
     add_table_key(keys, one.substr(0, one.find('/')), one.substr(one.find('/') + 1), abi::exclusive);
   }
@@ -56,10 +58,9 @@ std::string close_tables(const node& at, const std::string& path, key_paths& key
 
 std::string qualify(node& at, ddl_option option, transaction& one) {
   if (std::string why = obstacle_in_cluster(at, option); !why.empty()) return why;
-  const std::string_view text = last_statement(one.content.data());
-  const auto statement = table_statement::of(text, last_default_database(one.content.data()));
-  if (!statement)
-    return "it has several tables, a name beyond ASCII, SET STATEMENT, TABLESPACE or a comment like /*! */";
+  const sql_text text = last_statement(one.content.data());
+  const std::optional<table_name> statement = altered_table(text);
+  if (!statement) return "it has several tables, a name beyond ASCII, TABLESPACE or a comment like /*! */";
   if (const std::string_view clause = far_reaching_clause(text); !clause.empty())
     return "it has " + std::string(clause);
   const std::optional<std::string> path = at.folder.files_of_tables.path_of(*statement);

@@ -63,18 +63,11 @@ void open_changes::take_view(const view& now, bool is_own) {
   repeat();
 }
 
-bool open_changes::is_needed_by(position_t at, const received_set& set) {
+bool open_changes::is_needed_by(const received_set& set) const {
   if (!has_any_) return false;
   const std::lock_guard hold(mutex_);
-  if (unended_ == 0) return false;
-  change& last = open_.at(unended_);
-  const bool is_needed =
-      follows_any_change(set.said.flags(), set.said.creates_table()) || last.tables.are_touched_by(set);
-  if (is_needed && last.barrier == 0) {
-    last.barrier = at;
-    note_change();
-  }
-  return is_needed;
+  return unended_ != 0 && (follows_any_change(set.said.flags(), set.said.creates_table()) ||
+                           open_.at(unended_).tables.are_touched_by(set));
 }
 
 // Messages that were on their way at the END are late. A sender that has read further has older files beside
@@ -97,7 +90,6 @@ open_changes::news open_changes::hear(position_t at, std::string_view sender, co
     return news::none;
   }
   last.verdict = outcome_of(said);
-  if (last.barrier == 0) last.barrier = at;
   last_ended_ = std::exchange(unended_, 0);
   last_end_ = at;
   note_change();
@@ -190,12 +182,9 @@ bool open_changes::await_closing(position_t change, os::instant until) {
       hold, [&] { return !open_.contains(change); }, until);
 }
 
-std::optional<position_t> open_changes::await_barrier(position_t change, os::instant until) {
-  std::unique_lock hold(mutex_);
-  changed_.wait(
-      hold, [&] { return !open_.contains(change) || open_.at(change).barrier != 0; }, until);
-  if (open_.contains(change)) return open_.at(change).barrier;
-  return last_closed_ >= change && change > started_at_ ? std::optional(change) : std::nullopt;
+bool open_changes::is_closed(position_t change) const {
+  const std::lock_guard hold(mutex_);
+  return last_closed_ >= change && change > started_at_;
 }
 
 }  // namespace hauberk::wsrep

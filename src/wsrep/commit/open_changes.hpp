@@ -27,7 +27,7 @@ class open_changes {
   /// `is_own`: this server is in it.
   void take_view(const view& now, bool is_own);
   /// Of a write set that has passed. True: the statement has to end before it is applied.
-  [[nodiscard]] bool is_needed_by(position_t at, const received_set& set);
+  [[nodiscard]] bool is_needed_by(const received_set& set) const;
   enum class news : std::uint8_t {
     none,
     ends,    ///< it is the END of the last statement
@@ -69,14 +69,12 @@ class open_changes {
   [[nodiscard]] bool await_statement(position_t change, os::instant until);
   /// False: it is still open at that time.
   [[nodiscard]] bool await_closing(position_t change, os::instant until);
-  /// For its client. Every server ends the statement before that position. 0: the stream has no such one yet.
-  /// Nothing: it will not have one in this stay.
-  [[nodiscard]] std::optional<position_t> await_barrier(position_t change, os::instant until);
+  /// Its END is applied here, in this stay.
+  [[nodiscard]] bool is_closed(position_t change) const;
 
  private:
   struct change {
     closed_tables tables;
-    position_t barrier = 0;
     std::optional<ddl_outcome> verdict{};
     bool has_ended_here = false;
   };

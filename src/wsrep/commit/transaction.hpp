@@ -13,6 +13,7 @@
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/abi.hpp"
 #include "wsrep/server/binlog_gtid.hpp"
+#include "wsrep/server/portable_ddl.hpp"
 #include "wsrep/sync/reading_duty.hpp"
 
 namespace hauberk::wsrep {
@@ -40,6 +41,7 @@ struct nonblocking_terms {
   bool may_lack_relatives = false;  ///< other DDL may have come since its server has looked for them
   bool may_meet_parts = false;      ///< of this server, which an applier drops behind it
   bool is_past = false;             ///< this server catches up
+  ddl_settings settings{};
 };
 
 struct transaction {
@@ -54,6 +56,7 @@ struct transaction {
   bool has_whole_table = false;  ///< an exclusive key for one
   bool creates_table = false;
   std::optional<binlog_gtid> source;  ///< see source_position.hpp
+  std::optional<wire::Ddl> ddl;       ///< its origin runs it first
   bool is_compared = false;           ///< DDL: see `apply_error`
 
   /// By a change of the stream that needs its locks. Only ever set.
@@ -66,7 +69,7 @@ struct transaction {
   std::optional<nonblocking_terms> nonblocking;
   bool needs_statement = false;      ///< see `open_changes::is_needed_by`
   bool is_ended_by_applier = false;  ///< see `ending_task`
-  os::mailbox<bool> released;        ///< then: its client is done
+  os::mailbox<bool> released;        ///< then: its client is done; false if it was cancelled
 
   os::mutex mutex;
   fate end = fate::open;

@@ -18,12 +18,15 @@ bool apply_error::is_of_data() const {
 
 apply_error::meaning apply_error::weigh() const {
   constexpr std::uint32_t no_such_table = 1146;
+  if (is_origin_first && !is_compared) return meaning::ignored;
   const bool may_be_there =
       may_overlook_tables && (says_not_there(error.code) || error.code == no_such_table);
   if (may_be_there && is_compared && !kind.changes_rows) return meaning::voted;
   const bool has_found_nothing = setting.has_needless_drops() && says_not_there(error.code);
   if (has_found_nothing && kind.only_drops) return meaning::harmless;
   if (setting.has_all_ddl() && kind.changes_nothing) return meaning::harmless;
+  if (is_origin_first) return meaning::voted;
+  // Delete the rest in the release after 0.4, but for statements that change rows.
   // MariaDB sends the RENAME of a temporary table, too, which only its client's session has.
   const bool may_rename_temporary = kind.renames_one_table && error.code == no_such_table;
   if (setting.has_all_ddl() && may_rename_temporary) return meaning::harmless;

@@ -18,8 +18,9 @@ struct apply_error {
   statement_error error{};
   ddl_kind kind{};
   ignored_errors setting{};
-  bool is_compared = false;   ///< no member ignores errors that follow from data
-  bool is_of_client = false;  ///< the statement began at this server
+  bool is_compared = false;      ///< no member ignores errors that follow from data
+  bool is_origin_first = false;  ///< see `ddl_votes`. Then the kind of the error does not matter
+  bool is_of_client = false;     ///< the statement began at this server
   /// MariaDB says "does not exist" of all in a folder that it cannot read, and of names in another case.
   bool may_overlook_tables = false;
 

@@ -10,6 +10,7 @@
 
 #include "wsrep/core/catching_up.hpp"
 #include "wsrep/core/common.hpp"
+#include "wsrep/core/ddl_votes.hpp"
 #include "wsrep/core/donation.hpp"
 #include "wsrep/core/failures.hpp"
 #include "wsrep/core/stays.hpp"
@@ -22,7 +23,8 @@ class core {
  public:
   /// `position_path`: of grastate.dat, for advice in the log.
   core(const server_card& own, std::string position_path)
-      : views_(common_, catching_up_, votes_, own),
+      : ddl_votes_(common_, own.server),
+        views_(common_, catching_up_, votes_, own),
         stays_(common_, failures_, votes_, views_, std::move(position_path)) {}
   core(const core&) = delete;
   core& operator=(const core&) = delete;
@@ -34,12 +36,14 @@ class core {
     if constexpr (std::is_same_v<Part, server_life>) {
       return common_.change(input, arguments...);
     } else {
-      Part& part = std::get<Part&>(std::tie(catching_up_, failures_, donation_, votes_, views_, stays_));
+      Part& part =
+          std::get<Part&>(std::tie(catching_up_, failures_, donation_, votes_, ddl_votes_, views_, stays_));
       return (part.*input)(std::forward<Arguments>(arguments)...);
     }
   }
 
   [[nodiscard]] const server_life& life() const noexcept { return common_.life(); }
+  [[nodiscard]] const ddl_votes& ddl() const noexcept { return ddl_votes_; }
   [[nodiscard]] std::vector<effect::any> take_effects() noexcept { return common_.take_effects(); }
 
  private:
@@ -49,6 +53,7 @@ class core {
   failures failures_{common_};
   donation donation_{common_, catching_up_};
   votes votes_{common_, failures_};
+  ddl_votes ddl_votes_;
   views views_;
   stays stays_;
 };

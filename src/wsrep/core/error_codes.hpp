@@ -1,4 +1,5 @@
-// What MariaDB's error codes say about the cause of a failure.
+// What MariaDB's error codes say about the cause of a failure. Only those of rows are needed once no server
+// has release 0.3: delete the others in the release after 0.4.
 #pragma once
 
 #include <cstdint>

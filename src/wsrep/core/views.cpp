@@ -49,7 +49,7 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
   if (stay_.fragments.take_denial(one.sender, said.no_parts_before()))
     queue_change(&folder_state::forget_earlier_parts);
   if (said.answers() != 0) votes_.hear_answer(one.sender, said.seen());
-  if (said.has_ballot()) {
+  if (said.has_ballot() && !said.has_vote()) {
     const wire::Ballot& cast = said.ballot();
     if (one.is_mine) votes_.note_counted(one.sender, cast.position());
     const auto others = cast.others().begin();

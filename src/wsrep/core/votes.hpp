@@ -1,6 +1,9 @@
 // Errors while applying, put to the vote: a change that fails everywhere in the same way (a table that is
 // there already) is nobody's fault, but a server that alone fails, or alone does not, has other data than the
 // rest. Ballots are messages of the group, so all count the same.
+//
+// DDL comes here only while a server has release 0.3 (`ddl_votes`). Delete all that concerns it in the
+// release after 0.4.
 #pragma once
 
 #include <cstdint>
@@ -41,6 +44,9 @@ class votes {
   };
   /// Ends that wait. The server fails, unless the answer is `failed`.
   tally conclude(position_t at, change kind = change::of_schema);
+
+  /// This server is outvoted. `code`: its error there, or 0.
+  void fail_alone(position_t at, std::uint32_t code);
 
   // DDL that has failed while this server was away might succeed here, and then this server would differ. So
   // it reads on before it runs such a change, until the log `shows_end`.
@@ -103,7 +109,6 @@ class votes {
   [[nodiscard]] ballot success_at(position_t at) const;
   void begin_wait();
   void end_wait();
-  void fail_alone(position_t at, std::uint32_t code);
 
   common& common_;
   failures& failures_;

@@ -343,7 +343,9 @@ os::table_sync data_folder::begin_table_sync() const {
   return {tables_folder(), syncs_definitions == nullptr || !*syncs_definitions};
 }
 
-bool data_folder::sync_changes() { return note_sync(changed_files_.run(), tables_folder()) && sync_tables(); }
+bool data_folder::sync_changes() {
+  return note_sync(changed_files_.run(scope_), tables_folder()) && sync_tables();
+}
 
 bool data_folder::sync() {
   changed_files_ = begin_table_sync();
@@ -354,8 +356,16 @@ void data_folder::sync_tables_or_fail() {
   if (!sync_tables()) fail_();
 }
 
+void data_folder::expect_change(const sql_text& statement) {
+  const std::lock_guard hold(mutex_);
+  scope_ = files_of_tables.scope_of(statement);
+}
+
 void data_folder::sync_or_fail() {
-  if (!with([this](const folder_state& /*state*/) { return sync_changes(); })) fail_();
+  const auto sync_all = [this](const folder_state& /*state*/) {
+    return note_sync(changed_files_.run(), tables_folder()) && sync_tables();
+  };
+  if (!with(sync_all)) fail_();
 }
 
 }  // namespace hauberk::wsrep

@@ -69,6 +69,8 @@ class data_folder final : private folder_disk {
   [[nodiscard]] position_t replays_after() const { return replays_after_; }
   /// Waits for what these two have begun.
   void await_threads();
+  /// That statement is about to run, and the syncs of a change look only at what it may write.
+  void expect_change(const sql_text& statement);
   /// All that changes of the schema have written.
   void sync_or_fail();
   /// Only its commits, and their position.
@@ -135,7 +137,8 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_;
-  os::table_sync changed_files_;            // under `mutex_`, too
+  os::table_sync changed_files_;                // under `mutex_`, too
+  std::optional<os::table_sync::scope> scope_;  // likewise
   std::optional<std::string> stamp_;        // of the tables, from the start until they are opened or copied
   std::optional<position_t> unchecked_at_;  // likewise
   std::atomic<position_t> replays_after_{0};

@@ -41,14 +41,20 @@ struct table_before {
   bool operator==(const table_before&) const = default;
 };
 
-/// How non-blocking DDL has ended at a server. One that fails has no effect.
+/// How DDL has ended at a server.
 struct ddl_outcome {
   bool has_failed = false;
   std::uint32_t error = 0;  ///< without `has_failed`, a harmless one
+  bool is_partial = false;  ///< it has failed, and may have had an effect. Never so for non-blocking DDL
 
   /// One error can be harmless at one server and not at another, by `wsrep_ignore_apply_errors`.
   [[nodiscard]] bool agrees_with(const ddl_outcome& other) const noexcept {
-    return has_failed == other.has_failed || (error != 0 && error == other.error);
+    const bool are_both_whole = !is_partial && !other.is_partial;
+    return (are_both_whole && has_failed == other.has_failed) || (error != 0 && error == other.error);
+  }
+  /// For the log, behind "it has".
+  [[nodiscard]] std::string text() const {
+    return has_failed ? "failed with error " + std::to_string(error) : "succeeded";
   }
   bool operator==(const ddl_outcome&) const = default;
 };

@@ -25,7 +25,7 @@ std::string database_of(const std::filesystem::path& definition) {
 
 /// The paths of their .frm files, without those of an ALTER that runs.
 std::vector<std::string> user_definitions(const std::string& data_directory) {
-  std::vector<std::string> paths = os::files_below(data_directory, std::to_array<std::string_view>({".frm"}));
+  std::vector<std::string> paths = os::files_below(data_directory, definition_ending);
   std::erase_if(paths, [](const std::filesystem::path& path) {
     return !is_user_database(database_of(path)) || path.filename().native().starts_with("#sql");
   });
@@ -48,6 +48,12 @@ bool is_user_database(std::string_view name) {
 }
 
 bool has_user_tables(const std::string& data_directory) { return !user_definitions(data_directory).empty(); }
+
+bool has_unreplicated_rows(const std::string& definition) {
+  constexpr char innodb = 12;
+  const char engine = engine_code_of(definition);
+  return engine != 0 && engine != innodb;
+}
 
 std::vector<std::string> unreplicated_tables(const std::string& data_directory, std::uint64_t wsrep_mode) {
   std::vector<std::string> tables;

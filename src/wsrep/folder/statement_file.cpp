@@ -14,6 +14,7 @@ std::optional<saved_statement> statement_file::load() const {
   wire::Statement said;
   if (!content || !said.ParseFromString(*content)) return std::nullopt;
   saved_statement made{said.position(), said.events(), {said.closed().begin(), said.closed().end()}};
+  made.settings.insert(said.settings().begin(), said.settings().end());
   if (!said.path().empty())
     made.table = table_before{.definition = said.definition(),
                               .binary_log = said.binary_log(),
@@ -28,6 +29,7 @@ bool statement_file::save(const saved_statement& one) const {
   made.set_position(one.at);
   made.set_events(one.events);
   made.mutable_closed()->Add(one.closed.begin(), one.closed.end());
+  made.mutable_settings()->insert(one.settings.begin(), one.settings.end());
   if (one.table) {
     made.set_path(one.table->path);
     made.set_definition(one.table->definition);

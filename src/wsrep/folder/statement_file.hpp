@@ -9,6 +9,7 @@
 
 #include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/hashed_file.hpp"
+#include "wsrep/server/portable_ddl.hpp"
 
 namespace hauberk::wsrep {
 
@@ -18,6 +19,7 @@ struct saved_statement {
   std::vector<std::uint64_t> closed{};  ///< see `closed_tables`
   /// Without its positions. Nothing if the files do not show its effect.
   std::optional<table_before> table{};
+  ddl_settings settings{};
 
   bool operator==(const saved_statement&) const = default;
 };

@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <vector>
 
-#include "base/format.hpp"
 #include "wsrep/certify/key_path.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
@@ -15,19 +13,6 @@
 
 namespace hauberk::wsrep {
 namespace {
-
-/// Of a name in ASCII, as the server spells it in the names of files.
-std::string file_name_of(const std::string& name, bool is_lower_case) {
-  std::string made;
-  for (const char one : name) {
-    const auto code = static_cast<unsigned char>(one);
-    if (std::isalnum(code) == 0 && one != '_')
-      made += fmt::format("@{:04x}", code);
-    else
-      made += is_lower_case ? static_cast<char>(std::tolower(code)) : one;
-  }
-  return made;
-}
 
 /// A file of the binary log by its name and its size, which any event changes.
 std::uint64_t hash_of_log(const std::string& path) {
@@ -57,14 +42,17 @@ std::uint64_t hash_of(std::string_view bytes) { return hash_part(0, bytes.data()
 
 }  // namespace
 
-std::optional<table_statement> names_in(std::string_view path) {
-  constexpr std::size_t escape_bytes = 5;  // as @002d
-  table_statement made;
+std::optional<table_name> names_in(std::string_view path) {
+  constexpr std::size_t escape_bytes = 5;            // as @002d
+  constexpr std::string_view behind_device = "@@@";  // a name such as aux, which Windows reserves
+  table_name made;
   std::string* name = &made.database;
   while (!path.empty()) {
     std::size_t length = 1;
     if (path.front() == '/') {
       name = &made.table;
+    } else if (path.starts_with(behind_device)) {
+      length = behind_device.size();
     } else if (path.front() != '@') {
       *name += path.front();
     } else {
@@ -85,13 +73,40 @@ bool table_files::has_own_file(const std::string& path) const {
   return !os::is_missing(folder_ + "/" + path + ".ibd");
 }
 
-std::optional<std::string> table_files::path_of(const table_statement& statement) const {
+std::optional<std::string> table_files::path_of(const table_name& name) const {
   const bool is_known = names_.name_case != nullptr && *names_.name_case <= 1;
   if (!is_known) return std::nullopt;
-  const bool is_lower_case = *names_.name_case == 1;
-  const std::string database = file_name_of(statement.database, is_lower_case);
-  const std::string path = database + "/" + file_name_of(statement.table, is_lower_case);
+  const std::string database = names_.file_name_of(name.database);
+  const std::string path = database + "/" + names_.file_name_of(name.table);
   return database != "mysql" && has_own_file(path) ? std::optional(path) : std::nullopt;
+}
+
+std::string table_files::database_path(const std::string& name) const {
+  return folder_ + "/" + names_.file_name_of(name);
+}
+
+std::string table_files::definition_path(const table_name& name) const {
+  return database_path(name.database) + "/" + names_.file_name_of(name.table) + ".frm";
+}
+
+// A statement that changes rows may have triggers. The name of a database reads like that of a table.
+std::optional<os::table_sync::scope> table_files::scope_of(const sql_text& statement) const {
+  if (!names_.is_mariadb || statement.text.empty() || ddl_kind::of(statement).changes_rows)
+    return std::nullopt;
+  const bool is_of_database = subject_of(statement) == ddl_subject::database;
+  const auto names =
+      possible_tables({statement.text, is_of_database ? "." : statement.database, statement.mode});
+  if (!names) return std::nullopt;
+  os::table_sync::scope scope{.databases = {"mysql"}};
+  if (is_of_database && !statement.database.empty())
+    scope.databases.insert(names_.file_name_of(std::string(statement.database)));
+  for (const table_name& name : *names) {
+    if (is_of_database)
+      scope.databases.insert(names_.file_name_of(name.table));
+    else
+      scope.tables[names_.file_name_of(name.database)].insert(names_.file_name_of(name.table));
+  }
+  return scope;
 }
 
 std::optional<std::string> table_files::read_definition(const std::string& path) const {
@@ -109,10 +124,13 @@ std::uint64_t table_files::size_of_binary_log() const {
 
 // A definition that is left from an earlier crash would look like that of this statement.
 std::optional<table_before> table_files::look_before(const abi::buffer& events) const {
-  const auto statement = table_statement::of(last_statement(events), last_default_database(events));
+  const std::optional<table_name> statement = altered_table(last_statement(events));
   if (!statement || names_.position_in_tables == nullptr || names_.make_uuid == nullptr) return std::nullopt;
   const std::optional<std::string> path = path_of(*statement);
-  if (!path || has_temporary_definition_beside(*path)) return std::nullopt;
+  if (!path) return std::nullopt;
+  if (!tidy_databases_.contains(statement->database) && has_temporary_definition_beside(*path))
+    return std::nullopt;
+  tidy_databases_.insert(statement->database);
   const std::optional<std::string> definition = read_definition(*path);
   const std::optional<recovered_position> tables = from_abi(names_.position_in_tables());
   const std::vector<std::string> logs = binary_logs(names_.binary_log_index());

@@ -5,18 +5,20 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "wsrep/folder/folder_state.hpp"
+#include "wsrep/os/table_sync.hpp"
 #include "wsrep/server/ddl_kind.hpp"
 #include "wsrep/server/exports.hpp"
 
 namespace hauberk::wsrep {
 
 /// The names in a `table_before::path`. Nothing unless they are in ASCII.
-[[nodiscard]] std::optional<table_statement> names_in(std::string_view path);
+[[nodiscard]] std::optional<table_name> names_in(std::string_view path);
 
 class table_files {
  public:
@@ -31,7 +33,12 @@ class table_files {
   [[nodiscard]] table_effect effect_since(const table_before& before, bool is_recovered) const;
 
   /// As `table_before::path`. Nothing unless it is an InnoDB table with one file of its own.
-  [[nodiscard]] std::optional<std::string> path_of(const table_statement& statement) const;
+  [[nodiscard]] std::optional<std::string> path_of(const table_name& name) const;
+  [[nodiscard]] std::string database_path(const std::string& name) const;
+  /// Its .frm file.
+  [[nodiscard]] std::string definition_path(const table_name& name) const;
+  /// What that statement may write. Nothing if that is not known.
+  [[nodiscard]] std::optional<os::table_sync::scope> scope_of(const sql_text& statement) const;
   /// Of the file that is being written; 0 without one.
   [[nodiscard]] std::uint64_t size_of_binary_log() const;
   /// An ALTER has it from before its long work until shortly before its end.
@@ -43,6 +50,8 @@ class table_files {
 
   const server_exports& names_;
   std::string folder_;
+  mutable std::set<std::string>
+      tidy_databases_;  // without a definition that a crash has left; in a change's turn
 };
 
 }  // namespace hauberk::wsrep

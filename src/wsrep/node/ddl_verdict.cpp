@@ -6,13 +6,52 @@
 
 #include "base/format.hpp"
 #include "wsrep/core/error_codes.hpp"
+#include "wsrep/folder/own_tables.hpp"
 #include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
 namespace {
 
-std::string words_for(const ddl_outcome& outcome) {
-  return outcome.has_failed ? fmt::format("failed with error {}", outcome.error) : "succeeded";
+void fail_without_verdict(node& of) {
+  const std::string why =
+      "this server stops before it has read how a change of the schema has ended in the cluster";
+  // A server that has failed takes no dump, and would wait for a person.
+  if (!of.has_failed() && of.ask(&stays::comes_back_by_copy))
+    return of.decide(&failures::fail_and_restart, why + ". It ends, and takes a copy at its next start");
+  of.decide(&failures::stop_early, why);
+}
+
+/// Until `is_known` of that statement. Nothing: the server has failed.
+std::optional<ddl_status> await_status(node& of, position_t change,
+                                       bool (ddl_votes::*is_known)(position_t) const) {
+  constexpr auto silent_wait = std::chrono::seconds(10);
+  const auto is_over = [&](const ddl_votes& votes) { return (votes.*is_known)(change); };
+  if (!of.await_ddl(is_over, os::now() + silent_wait) && !of.has_failed() && !of.ask(&votes::is_stopping))
+    of.host.log(log_level::info,
+                fmt::format("commits here wait until the DDL at position {} has ended at: {}. A backup or a "
+                            "LOCK TABLES there delays that",
+                            change, base::join(of.ask(&ddl_votes::awaited_for, change), ", ")));
+  if (!of.await_ddl(is_over)) {
+    fail_without_verdict(of);
+    return std::nullopt;
+  }
+  ddl_status status = of.ask(&ddl_votes::status_of, change);
+  if (!status.is_lost) return status;
+  of.keep([](folder_state& data) { return data.set_apart(true); });
+  of.decide(
+      &failures::fail_and_restart,
+      fmt::format("another server has passed the DDL at position {}, and a crash has taken from the log "
+                  "how that has ended. This server ends, and takes a copy at its next start",
+                  change));
+  return std::nullopt;
+}
+
+/// An SST would erase rows that only this server has. And an operator who has the server ignore no error of
+/// DDL wants to look at it first.
+bool repairs_itself(const node& of) {
+  const server_exports& names = of.host.names;
+  return ignored_errors::of(names).has_all_ddl() &&
+         unreplicated_tables(of.folder.tables_folder(), names.mode == nullptr ? 0 : *names.mode).empty();
 }
 
 /// The reader goes on meanwhile, however much is queued. The server fails if it stops first.
@@ -22,13 +61,7 @@ void read_on_until(node& of, Predicate knows) {
   while (!knows() && !of.has_failed() && !of.ask(&votes::is_stopping))
     os::sleep(std::chrono::milliseconds(5));
   of.decide(&votes::end_look_ahead);
-  if (knows()) return;
-  const std::string why =
-      "this server stops before it has read how a change of the schema has ended in the cluster";
-  // A server that has failed takes no dump, and would wait for a person.
-  if (!of.has_failed() && of.ask(&stays::comes_back_by_copy))
-    return of.decide(&failures::fail_and_restart, why + ". It ends, and takes a copy at its next start");
-  of.fail(why);
+  if (!knows()) fail_without_verdict(of);
 }
 
 // As after plain DDL that has failed. If the others have succeeded, what follows may end otherwise here than
@@ -40,12 +73,63 @@ bool is_failure_shared(node& of) {
   if (!has_failed_here || of.has_failed()) return !of.has_failed();
   std::optional<ddl_outcome> verdict;
   read_on_until(of, [&] { return (verdict = of.out.changes.verdict_on(open.at)).has_value(); });
-  if (verdict && !open.outcome->agrees_with(*verdict))
-    leave_for_outcome(of, open.at, *open.outcome, *verdict);
+  if (verdict && !open.outcome->agrees_with(*verdict)) leave_at_end(of, open.at, *open.outcome);
   return !of.has_failed();
 }
 
+std::string advice_to_try_again(position_t change, const ddl_outcome& own) {
+  return fmt::format(
+      "the DDL at position {} has {} here, and succeeded in the cluster. This server ends. Remove that "
+      "cause, "
+      "and start it again: it takes a copy of the state, or runs the statement again if no other server has "
+      "more",
+      change, own.text());
+}
+
 }  // namespace
+
+wire::DdlVote result_vote(const ddl_outcome& own, bool has_ended_streams) {
+  wire::DdlVote vote;
+  vote.set_kind(wire::DdlVote::RESULT);
+  vote.set_has_failed(own.has_failed);
+  vote.set_error(own.error);
+  vote.set_is_partial(own.is_partial);
+  vote.set_has_ended_streams(has_ended_streams);
+  return vote;
+}
+
+// The server may begin to leave between the two steps.
+std::optional<ddl_status> await_decision(node& of, position_t change, bool is_nonblocking) {
+  of.decide(&ddl_votes::disown, change);
+  of.tell_ddl_votes();
+  std::optional<ddl_status> status;
+  while ((status = await_status(of, change, &ddl_votes::is_ready)))
+    if (is_nonblocking || of.decide(&ddl_votes::begin, change)) return status;
+  of.lose(change);
+  return std::nullopt;
+}
+
+ddl_turn::~ddl_turn() {
+  if (change_ == 0) return;
+  of_.decide(&ddl_votes::end, change_);
+  of_.tell_ddl_votes();
+}
+
+std::optional<ddl_status> await_verdict(node& of, position_t change) {
+  return await_status(of, change, &ddl_votes::is_final);
+}
+
+void leave_for_outcome(node& of, position_t change, const ddl_outcome& own, bool may_try_again) {
+  const bool restarts = repairs_itself(of);
+  if (restarts && may_try_again) {
+    of.set_back_before(change);
+    return of.decide(&failures::fail_and_restart, advice_to_try_again(change, own));
+  }
+  if (restarts) of.decide(&server_life::need_restart);
+  of.decide(&votes::fail_alone, change, own.has_failed ? own.error : 0);
+}
+
+// ---- non-blocking DDL ----
 
 std::optional<ddl_outcome> failure_in_cluster(node& of, position_t change, bool has_parts) {
   const open_changes& changes = of.out.changes;
@@ -69,29 +153,16 @@ bool await_statement(node& of, position_t dependent, const std::atomic<bool>* st
 
 bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own) {
   const std::optional<ddl_outcome> verdict = of.out.changes.verdict_on(statement.at);
-  const bool is_of_machine = own.has_failed && !follows_from_data(own.error);
-  if (!is_of_machine || !verdict || own.agrees_with(*verdict) || !statement.table) return false;
+  const bool has_failed_alone = own.has_failed && verdict && !own.agrees_with(*verdict);
+  if (!has_failed_alone || !statement.table || !repairs_itself(of)) return false;
   of.keep(&folder_state::take_back_outcome);
-  of.decide(
-      &failures::fail_and_restart,
-      fmt::format("the DDL at position {} has failed with error {} here, and succeeded in the cluster. This "
-                  "server ends. Remove that cause, and start it again: it takes a copy of the state, or runs "
-                  "the statement again if no other server has more",
-                  statement.at, own.error));
+  of.decide(&failures::fail_and_restart, advice_to_try_again(statement.at, own));
   return true;
 }
 
-// If the rows have differed before, an operator may want to see them before a copy replaces them.
-void leave_for_outcome(node& of, position_t change, const ddl_outcome& own, const ddl_outcome& verdict) {
+void leave_at_end(node& of, position_t change, const ddl_outcome& own) {
   const std::optional<saved_statement> statement = of.folder.statements.load(change);
-  if (statement && ends_to_try_again(of, *statement, own)) return;
-  const std::string what = fmt::format("the DDL at position {} has {} here, and {} in the cluster", change,
-                                       words_for(own), words_for(verdict));
-  if (follows_from_data(own.has_failed ? own.error : verdict.error))
-    return of.decide(&failures::fail_for_good, "Inconsistency detected: " + what);
-  of.keep(&folder_state::distrust);
-  of.decide(&failures::fail_and_restart,
-            what + ". This server ends, and takes a copy of the state at its next start");
+  if (!statement || !ends_to_try_again(of, *statement, own)) leave_for_outcome(of, change, own);
 }
 
 }  // namespace hauberk::wsrep

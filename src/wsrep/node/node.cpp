@@ -53,6 +53,7 @@ surroundings look_around(const group& in) {
 void node::carry_out(std::unique_lock<os::mutex>& hold) {
   if (life_.load(std::memory_order_relaxed) != core_.life()) life_ = core_.life();
   if (const bool is_open = core_.handle(&votes::is_open); is_open != has_votes_) has_votes_ = is_open;
+  if (core_.ddl().has_any() != has_ddl_votes_) has_ddl_votes_ = core_.ddl().has_any();
   if (core_.handle(&votes::is_waited_for)) decided_.notify_all();
   const std::vector<effect::any> all = core_.take_effects();
   hold.unlock();
@@ -146,6 +147,7 @@ void node::carry_out(effect::order what) {
     case say_inconsistent:
       return void(decide(&server_life::fail, true));
     case end_for_restart:
+      if (life().is_inconsistent()) os::sleep(std::chrono::milliseconds(500));  // a client of DDL hears why
       os::end_for_restart();
   }
 }
@@ -182,18 +184,21 @@ application_progress node::progress() const noexcept {
 bool node::is_shared(position_t at, const abi::buffer* words) {
   std::optional<apply_error> failed = ddl.error_at(at, words);
   if (!failed) return true;
-  failed->may_overlook_tables = failed->may_overlook_tables || folder.has_unreadable_tables();
+  // What an origin overlooks, it does not make the others run.
+  const bool needs_look = !failed->is_origin_first || (!failed->is_of_client && failed->kind.only_drops);
+  failed->may_overlook_tables = failed->may_overlook_tables || (needs_look && folder.has_unreadable_tables());
   const apply_error::meaning meaning = failed->weigh();
-  if (ddl.keeps_outcome(at, {meaning == apply_error::meaning::voted, failed->error.code})) return true;
-  if (meaning != apply_error::meaning::voted) {
-    const bool is_harmless = meaning == apply_error::meaning::harmless;
-    if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
+  const bool counts = meaning == apply_error::meaning::voted;
+  const bool is_harmless = meaning == apply_error::meaning::harmless;
+  if (!counts && !(failed->is_origin_first && failed->is_of_client))
     host.log(is_harmless ? log_level::info : log_level::warning,
              fmt::format("Ignoring error {} of the statement at position {}: {}", failed->error.code, at,
                          is_harmless ? "it leaves no new difference between the servers"
                                      : "the servers do not compare how it ended, and may differ"));
-    return true;
-  }
+  const std::uint32_t code = std::max(failed->error.code, ballot::unnamed);
+  if (ddl.keeps_outcome(at, {counts, code, counts && !failed->kind.is_atomic})) return true;
+  if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
+  if (!counts) return true;
   // The tables have its position already.
   if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
   failed->is_volume_full = folder.is_full();
@@ -212,6 +217,48 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   if (end == votes::tally::unapplied) unapplied_ = at;
   // A change of the schema that fails may have ended fragments, too. Its doubt lasts until they are dropped.
   return end == votes::tally::failed && (schema.is_changing() || keep(&folder_state::end_change));
+}
+
+void node::vote_on_ddl(position_t change, const wire::DdlVote& vote) {
+  decide(&ddl_votes::say, change, vote);
+  tell_ddl_votes();
+}
+
+// Release 0.3 knows no such vote, and would run what the others have skipped. It takes this ballot for proof
+// that its data differ, and asks for a copy. Delete the ballot in the release after 0.4.
+bool node::tell_ddl_votes() {
+  if (!has_ddl_votes_) return true;
+  const std::lock_guard hold(progress_mutex_);
+  while (const std::optional<wire::DdlVote> vote = decide(&ddl_votes::take_owed)) {
+    write_set nothing;
+    wire::Message rest;
+    *rest.mutable_vote() = *vote;
+    const bool may_decide = vote->kind() != wire::DdlVote::RESULT || !vote->voters().empty();
+    if (may_decide) rest.mutable_ballot()->set_is_final(true);
+    nothing.seal(rest);
+    if (out.send(nothing) == abi::ok) continue;
+    decide(&ddl_votes::note_unsent, *vote);
+    return false;
+  }
+  return true;
+}
+
+bool node::await_ddl(const std::function<bool(const ddl_votes&)>& is_so, os::instant until) {
+  const auto has_come = [&] {
+    const std::lock_guard hold(mutex_);
+    return is_so(core_.ddl());
+  };
+  if (has_come()) return true;
+  decide(&votes::look_ahead);
+  {
+    std::unique_lock hold(mutex_);
+    const auto is_over = [&] {
+      return is_so(core_.ddl()) || core_.life().has_failed() || core_.handle(&votes::is_stopping);
+    };
+    decided_.wait(hold, is_over, until);
+  }
+  decide(&votes::end_look_ahead);
+  return has_come();
 }
 
 bool node::has_failed_in_vain(position_t at) {
@@ -241,8 +288,9 @@ bool node::await_vote(position_t at, os::instant until) {
       hold, [&] { return core_.handle(&votes::is_decided, at); }, until);
 }
 
-bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_source) {
-  return begin_change(at, events, [&](const std::optional<table_before>& before) {
+bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_source, bool may_be_skipped) {
+  return begin_change(at, events, [&](std::optional<table_before> before) {
+    if (may_be_skipped) before.reset();
     return keep([&](folder_state& data) { return data.begin_change(at, is_of_source, before); });
   });
 }
@@ -256,6 +304,7 @@ bool node::begin_change(position_t at, const abi::buffer& events,
       return data.note_abort({host.card.server, one});
     });
   };
+  folder.expect_change(last_statement(events));
   if (!has_failed() && note(folder.files_of_tables.look_before(events)) && keep(note_aborts)) return true;
   schema.end_change();
   return false;
@@ -282,7 +331,7 @@ bool node::tell_progress() {
 
 void node::report_statement(const abi::buffer& events, bool is_finished) const {
   constexpr std::size_t shown_bytes_max = 4096;  // the library cuts it further
-  std::istringstream words{std::string(last_statement(events).substr(0, shown_bytes_max))};
+  std::istringstream words{std::string(last_statement(events).text.substr(0, shown_bytes_max))};
   std::string line;
   for (std::string word; words >> word;) line += (line.empty() ? "" : " ") + word;
   if (const auto group = out.to())

@@ -117,7 +117,21 @@ class node {
   /// At the end of each change. An error that is not harmless is put to the vote. False, and the server has
   /// failed, where the others had none, or another one.
   [[nodiscard]] bool is_shared(position_t at, const abi::buffer* words);
-  /// Before an applier runs DDL: see `votes::skips`. A server that catches up may have to wait.
+  /// At its last view, the tables are set back to before that position.
+  void set_back_before(position_t failed) noexcept { unapplied_ = failed; }
+
+  // See `ddl_votes`.
+  [[nodiscard]] bool has_ddl_votes() const noexcept { return has_ddl_votes_; }
+  void vote_on_ddl(position_t change, const wire::DdlVote& vote);
+  /// Sends those that are owed. False: there was no room, or no quorum.
+  bool tell_ddl_votes();
+  /// The reader goes on meanwhile, however much is queued. False: it is not so at that time, or when the
+  /// server fails or its stay ends.
+  [[nodiscard]] bool await_ddl(const std::function<bool(const ddl_votes&)>& is_so,
+                               os::instant until = os::never);
+
+  /// Before an applier runs DDL of release 0.3: see `votes::skips`. A server that catches up may have to
+  /// wait.
   [[nodiscard]] bool has_failed_in_vain(position_t at);
   /// An applier begins or ends a part of a transaction other than its first. If that fails, the server
   /// removes the earlier ones from its tables.
@@ -131,7 +145,9 @@ class node {
     return false;
   }
   /// Around a change of the schema, which runs alone. False: it must not run; it must not count as applied.
-  [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events, bool is_of_source);
+  /// `may_be_skipped`: by the others, if this server crashes. Its effect is then no reason to go on after it.
+  [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events, bool is_of_source,
+                                  bool may_be_skipped = false);
   /// The same, and `note` writes it to the folder.
   [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events,
                                   const std::function<bool(std::optional<table_before>)>& note);
@@ -194,7 +210,7 @@ class node {
   os::condition decided_;
   mutable core core_{host.card, folder.file.path()};
   std::atomic<server_life> life_{};
-  std::atomic<bool> has_votes_{false};
+  std::atomic<bool> has_votes_{false}, has_ddl_votes_{false};
   std::atomic<position_t> unapplied_{0};  // see `votes::tally`
   std::set<position_t> later_parts_;      // that appliers work on; under `mutex_`
   os::mutex holders_mutex_, progress_mutex_, void_mutex_;

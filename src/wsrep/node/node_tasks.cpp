@@ -29,6 +29,13 @@ void node::introduce(const recovered_position& here, void* applier) {
         "and reads their position at its next start");
     os::end_for_restart();
   }
+  // The tables have the effect of DDL that may still fail in the cluster.
+  const bool is_confirmed = await_ddl([](const ddl_votes& votes) { return !votes.is_unconfirmed(); });
+  if (!is_confirmed || ask(&ddl_votes::is_refuted)) {
+    host.log(log_level::error,
+             "the cluster has not confirmed the DDL that these tables end with. This server ends");
+    os::end_for_restart();
+  }
   if (!keep(&folder_state::open)) return;
   view_image image{.at = here, .members = {host.card}};
   decide(&server_life::catch_up);

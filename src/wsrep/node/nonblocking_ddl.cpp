@@ -22,12 +22,14 @@ constexpr auto look_for_end = 5ms;
 
 }  // namespace
 
-bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms) {
+bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms,
+                            const std::optional<ddl_outcome>& at_origin) {
   const bool may_have_parts = !of_.folder.with(&folder_state::servers_with_parts).empty();
   const bool has_parts = may_have_parts && (of_.host.card.lets_commits_pass == passing::never ||
                                             has_fragments(of_.host.names).value_or(true));
   std::string why = obstacle(terms, has_parts);
   statement_ = {at, {static_cast<const char*>(events.bytes), events.size}, terms.closed};
+  statement_.settings = terms.settings;
   const auto note = [&](std::optional<table_before> before) {
     statement_.table = before;
     if (has_parts) before.reset();
@@ -36,6 +38,8 @@ bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonb
   };
   if (!of_.begin_change(at, events, note)) return false;
   of_.report_statement(events, false);
+  failure_ = at_origin;
+  if (failure_) return true;
   if (why.empty() && !of_.folder.with(&folder_state::may_be_passed))
     why = "after a crash the files of its table would not show its effect";
   if (!why.empty()) {
@@ -118,7 +122,10 @@ void nonblocking_ddl::let_commits_pass() {
   if (!has_passed_ && !give_up_turn(stage::passed)) end_within_statement(of_.host);
   of_.commits.enter(stage::passed);
   if (std::exchange(is_aside_, true)) return;
-  if (is_on_applier_) of_.queue.set_aside(thread_);
+  if (is_on_applier_)
+    of_.queue.set_aside(thread_);
+  else
+    of_.vote_on_ddl(statement_.at, wire::DdlVote());  // it has passed all checks
   of_.host.log(log_level::info,
                fmt::format("other tables commit during the DDL at position {}", statement_.at));
   of_.out.changes.note_own(statement_.at, std::nullopt);

@@ -17,8 +17,10 @@ class nonblocking_ddl {
   nonblocking_ddl& operator=(const nonblocking_ddl&) = delete;
   ~nonblocking_ddl() { end_escort(); }
 
-  /// In its turn, in place of `node::begin_change`. False: it must not run.
-  [[nodiscard]] bool begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms);
+  /// In its turn, in place of `node::begin_change`. False: it must not run. `at_origin`: how it has failed
+  /// there, if the others are to skip it.
+  [[nodiscard]] bool begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms,
+                           const std::optional<ddl_outcome>& at_origin = std::nullopt);
   /// Instead of running it, its position has passed.
   [[nodiscard]] bool is_postponed() const noexcept { return !escort_ && has_passed_; }
   /// The server is to run an empty statement in its place.
@@ -26,6 +28,8 @@ class nonblocking_ddl {
   /// For one that was postponed, or cut by a crash. Returns the position under which it is to run.
   [[nodiscard]] std::optional<position_t> begin_late(saved_statement statement);
 
+  /// Once the statement has ended. `end` does that, too.
+  void end_escort();
   /// Right after the statement. Nothing: the server could not run it, and has failed.
   void end(std::optional<ddl_outcome> outcome);
   /// Otherwise it still has to be ended like plain DDL.
@@ -42,7 +46,6 @@ class nonblocking_ddl {
   void keep_one_applier_free();
   [[nodiscard]] bool hold_commits();
   [[nodiscard]] bool has_ended(std::chrono::milliseconds patience);
-  void end_escort();
 
   node& of_;
   const bool is_on_applier_;

@@ -9,6 +9,7 @@ namespace hauberk::wsrep {
 void running_ddl::begin_for_client(position_t at, const abi::buffer& events, bool is_compared) {
   events_ = events;
   is_compared_ = is_compared;
+  is_origin_first_ = may_have_ended_streams_ = false;
   const void* const own = names_.session_id == nullptr ? nullptr : names_.own_session();
   session_ = own == nullptr ? 0 : names_.session_id(own);
   at_ = at;
@@ -19,6 +20,11 @@ void running_ddl::begin_for_applier(position_t at, const abi::buffer& events, bo
   reported_.emplace(names_);
   has_other_name_case_ = has_other_name_case;
   begin_for_client(at, events, is_compared);
+}
+
+void running_ddl::keep_outcome(bool is_origin_first) {
+  outcome_.emplace();
+  is_origin_first_ = is_origin_first;
 }
 
 bool running_ddl::keeps_outcome(position_t at, const ddl_outcome& failure) {
@@ -44,6 +50,7 @@ std::optional<apply_error> running_ddl::error_at(position_t at, const abi::buffe
     made.kind = ddl_kind::of(last_statement(events_));
     made.setting = reported_ ? reported_->setting() : ignored_errors::of(names_);
     made.is_compared = is_compared_;
+    made.is_origin_first = is_origin_first_;
     made.is_of_client = !reported_;
     made.may_overlook_tables = has_other_name_case_;
   }

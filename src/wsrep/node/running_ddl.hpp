@@ -21,15 +21,19 @@ class running_ddl {
   /// `has_other_name_case`: the client's server has another `lower_case_table_names`.
   void begin_for_applier(position_t at, const abi::buffer& events, bool is_compared,
                          bool has_other_name_case);
-  /// It is non-blocking: its outcome is compared at its END, and not by a vote.
-  void compare_later() { outcome_.emplace(); }
+  /// Its outcome is not put to a ballot, and `end` returns it. `is_origin_first`: see `ddl_votes`.
+  void keep_outcome(bool is_origin_first);
   /// False: the error at that position is not of such a statement.
   [[nodiscard]] bool keeps_outcome(position_t at, const ddl_outcome& failure);
-  /// Returns the outcome of such a one.
   std::optional<ddl_outcome> end();
+  /// Of the last one. The server does not tell whether a victim is another server's streamed transaction, or
+  /// a reader.
+  [[nodiscard]] bool may_have_ended_streams() const noexcept { return may_have_ended_streams_; }
 
   // For any thread.
   [[nodiscard]] bool is_running() const noexcept { return at_ != 0; }
+  /// The server aborts a transaction that is not known to be a plain one of a client.
+  void note_victim() noexcept { may_have_ended_streams_ = true; }
   /// The id of the one that runs it, or has run the last.
   [[nodiscard]] std::uint64_t session() const noexcept { return session_; }
 
@@ -39,9 +43,10 @@ class running_ddl {
  private:
   const server_exports& names_;
   std::atomic<std::uint64_t> session_{0};
+  std::atomic<bool> may_have_ended_streams_{false};
   std::atomic<position_t> at_{0};  // only the thread at this position uses the rest
   abi::buffer events_{nullptr, 0};
-  bool is_compared_ = false, has_other_name_case_ = false;
+  bool is_compared_ = false, has_other_name_case_ = false, is_origin_first_ = false;
   std::optional<reported_errors> reported_;
   std::optional<ddl_outcome> outcome_;
 };

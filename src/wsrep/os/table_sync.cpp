@@ -19,7 +19,8 @@ namespace {
 
 /// No other file is opened. The server has locks on some, which closing any descriptor would release.
 constexpr auto unsynced_endings = std::to_array<std::string_view>(
-    {".opt", ".TRG", ".TRN", ".par", ".isl", ".MYD", ".MYI", ".MAD", ".MAI", ".MRG", ".CSV", ".CSM", ".ARZ"});
+    {".opt", ".par", ".isl", ".MYD", ".MYI", ".MAD", ".MAI", ".MRG", ".CSV", ".CSM", ".ARZ"});
+constexpr auto definition_endings = std::to_array<std::string_view>({".frm", ".TRG", ".TRN"});
 
 // A volume's clock moves in steps: of a tick of the kernel, or of seconds.
 bool is_within_one_step(const timespec& changed) {
@@ -72,34 +73,62 @@ table_sync::table_sync(std::string folder, bool includes_definitions)
   look_at_all(false);
 }
 
-bool table_sync::run() {
+bool table_sync::run(const std::optional<scope>& only) {
   count_ = 0;
-  return look_at_all(true);
+  if (!only) return look_at_all(true);
+  const auto is_there = [](const std::string& path) { return stamp_at(path).has_value(); };
+  for (const std::string& name : only->databases) {
+    const std::string path = top_ + "/" + name;
+    if (is_there(path) && !look_at(path, databases_[path], true)) return false;
+  }
+  for (const auto& [name, tables] : only->tables) {
+    const std::string path = top_ + "/" + name;
+    if (is_there(path) && !look_at_tables(path, tables)) return false;
+  }
+  return sync_names(top_, top_folder_, true);
 }
 
 bool table_sync::look_at_all(bool syncs) {
-  const bool has_other_names = has_changed(top_, top_stamp_);
-  if (has_other_names) list_into(top_, databases_, may_be_database);
+  if (has_changed(top_, top_folder_.listed)) list_into(top_, databases_, may_be_database);
   for (auto& [path, known] : databases_)
     if (!look_at(path, known, syncs)) return false;
-  return !syncs || !has_other_names || sync(top_);
+  return sync_names(top_, top_folder_, syncs);
 }
 
 bool table_sync::look_at(const std::string& path, folder& known, bool syncs) {
   const auto is_unsynced = [this](std::string_view name, unsigned char /*type*/) {
     const auto is_ending = [&](std::string_view one) { return name.ends_with(one); };
-    return std::ranges::any_of(unsynced_endings, is_ending) || (includes_definitions_ && is_ending(".frm"));
+    return std::ranges::any_of(unsynced_endings, is_ending) ||
+           (includes_definitions_ && std::ranges::any_of(definition_endings, is_ending));
   };
-  const bool has_other_names = has_changed(path, known.own);
-  if (has_other_names) list_into(path, known.files, is_unsynced);
+  if (has_changed(path, known.listed)) list_into(path, known.files, is_unsynced);
   for (auto& [file, last] : known.files)
-    if (has_changed(file, last) && syncs && !sync(file)) return false;
-  return !syncs || !has_other_names || sync(path);
+    if (has_changed(file, last) && syncs && !sync(file, false)) return false;
+  return sync_names(path, known, syncs);
+}
+
+// The files of partitions have other names, and so have those of triggers.
+bool table_sync::look_at_tables(const std::string& path, const std::set<std::string>& tables) {
+  folder& known = databases_[path];
+  if (includes_definitions_) return look_at(path, known, true);
+  for (const std::string& table : tables) {
+    const std::string stem = path + "/" + table;
+    if (!stamp_at(stem + ".frm")) continue;
+    if (stamp_at(stem + ".par")) return look_at(path, known, true);
+    for (const std::string_view ending : unsynced_endings) {
+      const std::string file = stem + std::string(ending);
+      if (stamp_at(file) && has_changed(file, known.files[file]) && !sync(file, false)) return false;
+    }
+  }
+  return sync_names(path, known, true);
+}
+
+bool table_sync::sync_names(const std::string& path, folder& known, bool syncs) {
+  return !has_changed(path, known.synced) || !syncs || sync(path, true);
 }
 
 // What this process may not read, it has not written. O_DIRECTORY keeps a link from opening a locked file.
-bool table_sync::sync(const std::string& path) {
-  const bool is_folder = path == top_ || databases_.contains(path);
+bool table_sync::sync(const std::string& path, bool is_folder) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | (is_folder ? O_DIRECTORY : 0));
   if (file < 0) return errno == ENOENT || errno == EACCES || errno == ENOTDIR;
   ++count_;

@@ -20,6 +20,10 @@ std::size_t little_endian(std::string_view bytes) {
   return number;
 }
 
+void put_little_endian(std::string& into, std::size_t at, std::size_t bytes, std::size_t number) {
+  for (std::size_t i = 0; i < bytes; ++i) into[at + i] = static_cast<char>(number >> (8 * i));
+}
+
 /// Each event has its type at byte 4, and its length at byte 9.
 template <typename Take>
 void each_event(const abi::buffer& events, Take take) {
@@ -31,12 +35,14 @@ void each_event(const abi::buffer& events, Take take) {
   }
 }
 
-/// Before the text are 13 bytes, the session's variables, and the default database with a zero.
+/// Before the text of a query are these bytes, the session's variables, and the default database with a zero.
+constexpr std::size_t query_head_bytes = 13, variables_size_at = 11;
+
 std::string_view text_of_query(std::string_view body, std::size_t checksum_bytes) {
-  constexpr std::size_t fixed_bytes = 13;
-  if (body.size() < fixed_bytes) return {};
+  if (body.size() < query_head_bytes) return {};
   const std::size_t database_bytes = little_endian(body.substr(8, 1)) + 1;
-  const std::size_t begin = fixed_bytes + little_endian(body.substr(11, 2)) + database_bytes;
+  const std::size_t begin =
+      query_head_bytes + little_endian(body.substr(variables_size_at, 2)) + database_bytes;
   if (body.size() < begin + checksum_bytes) return {};
   return body.substr(begin, body.size() - begin - checksum_bytes);
 }
@@ -114,14 +120,19 @@ bool has_statement(const abi::buffer& events) {
   return has_one;
 }
 
-std::string_view last_statement(const abi::buffer& events) { return last_query(events).text; }
-
-std::string_view last_default_database(const abi::buffer& events) {
+// The variables begin with the code 0 and four bytes of flags, and the code 1 and `sql_mode`.
+sql_text last_statement(const abi::buffer& events) {
+  constexpr std::size_t mode_code_at = 5, mode_bytes = 8;
   const query last = last_query(events);
-  if (last.text.empty()) return {};
-  const std::size_t size = little_endian(last.body.substr(8, 1));
-  const auto text_at = static_cast<std::size_t>(last.text.data() - last.body.data());
-  return last.body.substr(text_at - size - 1, size);
+  sql_text made{last.text};
+  if (last.text.empty()) return made;
+  const std::string_view variables =
+      last.body.substr(query_head_bytes, little_endian(last.body.substr(variables_size_at, 2)));
+  made.database =
+      last.body.substr(query_head_bytes + variables.size(), little_endian(last.body.substr(8, 1)));
+  if (variables.size() > mode_code_at + mode_bytes && variables[mode_code_at] == 1)
+    made.mode = little_endian(variables.substr(mode_code_at + 1, mode_bytes));
+  return made;
 }
 
 // Behind an id and flags are the two names, each with its length before it and a zero behind it.
@@ -143,26 +154,29 @@ std::vector<mapped_table> mapped_tables(const abi::buffer& events) {
   return all;
 }
 
-std::string without_last_statement(const abi::buffer& events) {
-  constexpr std::string_view nothing = "DO 0";
+std::string with_statement(const abi::buffer& events, std::string_view text,
+                           std::optional<std::uint32_t> microseconds) {
+  constexpr char microseconds_code = '\x80';
+  constexpr std::size_t microseconds_bytes = 3, length_at = 9;
   const std::string_view all(static_cast<const char*>(events.bytes), events.size);
-  const auto offset_of = [&](std::string_view part) {
-    return static_cast<std::size_t>(part.data() - all.data());
-  };
-  std::string made(all);
   const query last = last_query(events);
-  if (last.text.size() < nothing.size()) return made;
-  std::string blank(nothing);
-  blank.resize(last.text.size(), ' ');
-  made.replace(offset_of(last.text), blank.size(), blank);
-
-  const std::size_t begin = offset_of(last.body) - event_head_bytes,
-                    end = offset_of(last.text) + blank.size();
+  if (last.text.empty()) return std::string(all);
+  const auto begin = static_cast<std::size_t>(last.body.data() - all.data()) - event_head_bytes;
+  std::string event(&all[begin], last.text.data());
+  if (microseconds) {
+    const std::size_t size = little_endian(last.body.substr(variables_size_at, 2));
+    const std::size_t variables_end = event_head_bytes + query_head_bytes + size;
+    event.insert(variables_end, 1 + microseconds_bytes, microseconds_code);
+    put_little_endian(event, variables_end + 1, microseconds_bytes, *microseconds);
+    put_little_endian(event, event_head_bytes + variables_size_at, 2, size + 1 + microseconds_bytes);
+  }
+  event += text;
+  put_little_endian(event, length_at, 4, event.size() + last.checksum_bytes);
   boost::crc_32_type checksum;
-  checksum.process_bytes(&made[begin], end - begin);
-  for (std::size_t i = 0; i < last.checksum_bytes; ++i)
-    made[end + i] = static_cast<char>(checksum.checksum() >> (8 * i));
-  return made;
+  checksum.process_bytes(event.data(), event.size());
+  event.resize(event.size() + last.checksum_bytes);
+  put_little_endian(event, event.size() - last.checksum_bytes, last.checksum_bytes, checksum.checksum());
+  return std::string(all).replace(begin, event_head_bytes + last.body.size(), event);
 }
 
 }  // namespace hauberk::wsrep

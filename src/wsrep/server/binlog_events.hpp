@@ -9,17 +9,15 @@
 #include <vector>
 
 #include "wsrep/server/abi.hpp"
+#include "wsrep/server/sql_words.hpp"
 
 namespace hauberk::wsrep {
 
 /// Rows alone have no event that is a statement.
 [[nodiscard]] bool has_statement(const abi::buffer& events);
 
-/// The text of the last statement, within `events`. Empty if there is none, or if it is compressed.
-[[nodiscard]] std::string_view last_statement(const abi::buffer& events);
-
-/// That of its session; empty if it had none.
-[[nodiscard]] std::string_view last_default_database(const abi::buffer& events);
+/// It lies within `events`. Its text is empty if there is none, or if it is compressed.
+[[nodiscard]] sql_text last_statement(const abi::buffer& events);
 
 struct mapped_table {
   std::string_view database, name;
@@ -27,8 +25,13 @@ struct mapped_table {
 /// The tables that an applier locks for these events. It may change no row of some, as for an idle trigger.
 [[nodiscard]] std::vector<mapped_table> mapped_tables(const abi::buffer& events);
 
-/// A copy in which that statement does nothing. The server still takes a GTID for it, as for one that fails.
-[[nodiscard]] std::string without_last_statement(const abi::buffer& events);
+/// A copy in which the last statement has that text. `microseconds`: of its time, of which an event has only
+/// the seconds.
+[[nodiscard]] std::string with_statement(const abi::buffer& events, std::string_view text,
+                                         std::optional<std::uint32_t> microseconds = std::nullopt);
+
+/// For `with_statement`. The server takes a GTID for it, as for a statement that fails.
+inline constexpr std::string_view empty_statement = "DO 0";
 
 /// The paths of the files that `index` lists, the oldest first.
 [[nodiscard]] std::vector<std::string> binary_logs(const std::string& index);

@@ -1,12 +1,20 @@
 // What a statement can mean for the schema, as far as its first words and its commas tell.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
+#include "wsrep/server/sql_words.hpp"
+
 namespace hauberk::wsrep {
+
+/// What a statement creates, changes or removes.
+enum class ddl_subject : std::uint8_t { other, table, database, view, account, function, event };
+[[nodiscard]] ddl_subject subject_of(const sql_text& statement);
 
 /// All is false for a statement that is not understood, which is the careful answer.
 struct ddl_kind {
@@ -20,23 +28,36 @@ struct ddl_kind {
   bool changes_rows = false;
   bool renames_one_table = false;
 
-  [[nodiscard]] static ddl_kind of(std::string_view statement);
+  [[nodiscard]] static ddl_kind of(const sql_text& statement);
   bool operator==(const ddl_kind&) const = default;
 };
 
-/// ALTER TABLE, CREATE INDEX, DROP INDEX or OPTIMIZE of one table. It writes a new definition if it changes
-/// anything.
-struct table_statement {
-  std::string database, table;  ///< in ASCII
-
-  /// Nothing for any other statement, and wherever the server might read another name.
-  [[nodiscard]] static std::optional<table_statement> of(std::string_view statement,
-                                                         std::string_view default_database);
-  bool operator==(const table_statement&) const = default;
+struct table_name {
+  std::string database, table;
+  auto operator<=>(const table_name&) const = default;
 };
 
-/// It is of one of those four kinds, whether or not it is a `table_statement`.
-[[nodiscard]] bool may_rebuild_table(std::string_view statement);
+/// Passes all before the table's name in ALTER TABLE, CREATE INDEX, DROP INDEX or OPTIMIZE of one table.
+/// False for another kind of statement.
+[[nodiscard]] bool take_up_to_table(sql_words& words);
+
+/// The table of such a statement, which writes a new definition if it changes anything. Nothing for any other
+/// statement, and wherever the server might read another name.
+[[nodiscard]] std::optional<table_name> altered_table(const sql_text& statement);
+
+/// It is of one of those four kinds, whether or not it has an `altered_table`.
+[[nodiscard]] bool may_rebuild_table(const sql_text& statement);
+
+/// It works on whole tables, or waits for their locks. The server has checked its client's privileges before
+/// it is sent.
+[[nodiscard]] bool may_take_long(const sql_text& statement);
+
+/// Each word that might be a table, in the database that it would be in. Nothing if they are very many, or
+/// not in ASCII.
+[[nodiscard]] std::optional<std::set<table_name>> possible_tables(const sql_text& statement);
+
+/// For CREATE OR REPLACE, a statement that drops only what that would replace. Otherwise empty.
+[[nodiscard]] std::string drop_of_replaced(const sql_text& statement);
 
 enum class table_locks : std::uint8_t { none, to_write, some_to_read };
 /// Those that it asks for, if it is a LOCK TABLES.
@@ -44,6 +65,6 @@ enum class table_locks : std::uint8_t { none, to_write, some_to_read };
 
 /// The first clause by which that statement concerns more than its table and the present relatives of that,
 /// or leaves other files than an InnoDB table's. Empty if it has none.
-[[nodiscard]] std::string_view far_reaching_clause(std::string_view statement);
+[[nodiscard]] std::string_view far_reaching_clause(const sql_text& statement);
 
 }  // namespace hauberk::wsrep

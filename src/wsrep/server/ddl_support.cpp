@@ -12,7 +12,15 @@
 namespace hauberk::wsrep {
 namespace {
 
-/// All values of all rows. The calling thread has a session already, so another one asks.
+std::string in_backquotes(std::string_view name) {
+  std::string made = "`";
+  for (const char one : name) made.append(one == '`' ? 2 : 1, one);
+  return made + "`";
+}
+
+}  // namespace
+
+// The calling thread has a session already, so another one asks.
 std::optional<std::vector<std::string>> values_of(const server_exports& names, const std::string& query) {
   std::vector<std::string> values;
   bool is_answered = false;
@@ -25,11 +33,9 @@ std::optional<std::vector<std::string>> values_of(const server_exports& names, c
   return is_answered ? std::optional(std::move(values)) : std::nullopt;
 }
 
-}  // namespace
-
 bool is_release_for_passing(std::string_view version) {
-  constexpr auto first_releases =
-      std::to_array<std::pair<std::string_view, int>>({{"10.11.", 19}, {"11.8.", 9}});
+  constexpr auto first_releases = std::to_array<std::pair<std::string_view, int>>(
+      {{"10.11.", 19}, {"11.4.", 13}, {"11.8.", 9}, {"12.3.", 3}});
   return std::ranges::any_of(first_releases, [&](const auto& one) {
     const auto& [series, first] = one;
     int release = 0;
@@ -46,7 +52,7 @@ std::string obstacle_to_passing(const server_exports& names) {
                          names.replication.is_whole && names.skips_errors != nullptr;
   if (!has_names || ddl.is_debug_build) return "this build of MariaDB does not support it";
   if (!is_release_for_passing(ddl.version))
-    return "it needs MariaDB 10.11.19 or 11.8.9, or a later 10.11 or 11.8";
+    return "it needs MariaDB 10.11.19, 11.4.13, 11.8.9 or 12.3.3, or a later release of these series";
   // The statement draws its GTID when it begins, and is logged when it ends.
   if (*names.gtids.is_on) return "wsrep_gtid_mode is ON";
   // That setting is off while an applier runs DDL: see `reported_errors`.
@@ -58,6 +64,24 @@ bool has_table_locks(const server_exports& names) {
   constexpr long long within_lock_tables = 1LL << 21U;
   const void* const session = names.ddl.session_options == nullptr ? nullptr : names.own_session();
   return session != nullptr && names.ddl.session_options(session, within_lock_tables) != 0;
+}
+
+bool may_have_signs_in_letters(const server_exports& names) {
+  constexpr auto character_sets = std::to_array<std::string_view>({"big5", "cp932", "gbk", "sjis"});
+  const void* const name = names.value(names.variable("character_set_client"), names.own_session());
+  return name != nullptr && std::ranges::count(character_sets, static_cast<const char*>(name)) != 0;
+}
+
+bool has_time_limit(const server_exports& names) {
+  const void* const seconds = names.value(names.variable("max_statement_time"), names.own_session());
+  return seconds != nullptr && *static_cast<const double*>(seconds) > 0;
+}
+
+std::optional<bool> has_rows(const server_exports& names, const table_name& table) {
+  const auto found =
+      values_of(names, "SET STATEMENT lock_wait_timeout=1 FOR SELECT 1 FROM " +
+                           in_backquotes(table.database) + "." + in_backquotes(table.table) + " LIMIT 1");
+  return found ? std::optional(!found->empty()) : std::nullopt;
 }
 
 std::optional<std::vector<std::string>> relatives_of(const server_exports& names, const std::string& table) {

@@ -1,4 +1,4 @@
-// What non-blocking DDL needs to know of this server, and of its tables (../ddl.md).
+// What DDL needs to know of this server, of its session, and of its tables (../ddl.md).
 #pragma once
 
 #include <optional>
@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "wsrep/server/ddl_kind.hpp"
 #include "wsrep/server/exports.hpp"
 
 namespace hauberk::wsrep {
@@ -19,10 +20,18 @@ namespace hauberk::wsrep {
 
 /// The session of the calling thread is within LOCK TABLES.
 [[nodiscard]] bool has_table_locks(const server_exports& names);
+/// In its character set, the second byte of a letter can be a backslash or a quote.
+[[nodiscard]] bool may_have_signs_in_letters(const server_exports& names);
+/// It has a `max_statement_time`.
+[[nodiscard]] bool has_time_limit(const server_exports& names);
 
-// These ask the server by SQL, and return nothing if that fails. Tables are written as InnoDB does: DB/NAME.
+// These ask the server by SQL, and return nothing if that fails.
 
-/// The parents and children of that table by foreign keys.
+/// All values of all rows. NULL is an empty one.
+[[nodiscard]] std::optional<std::vector<std::string>> values_of(const server_exports& names,
+                                                                const std::string& query);
+[[nodiscard]] std::optional<bool> has_rows(const server_exports& names, const table_name& table);
+/// The parents and children of that table by foreign keys. All are written as InnoDB does: DB/NAME.
 [[nodiscard]] std::optional<std::vector<std::string>> relatives_of(const server_exports& names,
                                                                    const std::string& table);
 /// A streamed transaction is open.

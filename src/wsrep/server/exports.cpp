@@ -8,6 +8,8 @@
 namespace hauberk::wsrep {
 namespace {
 
+constexpr int session_scope = 1, global_scope = 2;
+
 bool is_called_like_mariadb() {
   const std::string_view program = program_invocation_short_name;
   return program.starts_with("mariadbd") || program.starts_with("mysqld");
@@ -50,6 +52,12 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   need(own_session, "_current_thd", kills);
   need(kill_level, "thd_kill_level", kills);
   need(error_number, "thd_get_error_number", kills);
+  constexpr const char* refusals = "DDL could take effect at some servers alone";
+  need(ddl.raise_error, "my_message", refusals);
+  need(ddl.add_warning, "_Z12push_warningP3THDN21Sql_state_errno_level18enum_warning_levelEjPKc", refusals);
+  need(ddl.lacks_privilege, "_Z19check_global_accessP3THD11privilege_tb", refusals);
+  need(ddl.spell_file_name, "_Z21tablename_to_filenamePKcPcm", refusals);
+  need(ddl.trusts_functions, "trust_function_creators", refusals);
   need(gtids.is_on, "wsrep_gtid_mode", "it could log other GTIDs than the rest of the cluster unnoticed");
 
   want(is_shutting_down, "abort_loop", "a shutdown has to wait until the server has joined its cluster");
@@ -224,15 +232,31 @@ std::vector<std::string> server_exports::bypasses() const {
   return lines;
 }
 
+std::string server_exports::file_name_of(const std::string& name) const {
+  constexpr std::size_t path_bytes_max = 512;
+  std::string lower = name, file_name(path_bytes_max, '\0');
+  for (char& one : lower)
+    if (one >= 'A' && one <= 'Z') one = static_cast<char>(one - 'A' + 'a');
+  const bool is_lower_case = name_case != nullptr && *name_case == 1;
+  file_name.resize(
+      ddl.spell_file_name((is_lower_case ? lower : name).c_str(), file_name.data(), path_bytes_max));
+  return file_name;
+}
+
 const void* server_exports::variable(std::string_view name) const {
   return find_variable == nullptr || value_of == nullptr ? nullptr : find_variable(name.data(), name.size());
 }
 
 void* server_exports::value(const void* variable, void* session) const {
-  constexpr int of_session = 1, global = 2;
   const text none;
-  return variable == nullptr ? nullptr
-                             : value_of(variable, session, session == nullptr ? global : of_session, &none);
+  return variable == nullptr
+             ? nullptr
+             : value_of(variable, session, session == nullptr ? global_scope : session_scope, &none);
+}
+
+void* server_exports::global_text(const void* variable) const {
+  const text none;
+  return variable == nullptr ? nullptr : value_of(variable, own_session(), global_scope, &none);
 }
 
 }  // namespace hauberk::wsrep

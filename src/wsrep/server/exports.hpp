@@ -68,8 +68,14 @@ struct replication_exports {
   bool is_whole = true;  ///< false: one is missing, and none may be used
 };
 
-/// For `repl.nonblocking_ddl`.
 struct ddl_exports {
+  void (*raise_error)(unsigned code, const char* text, unsigned long flags) = nullptr;
+  void (*add_warning)(void* session, int level, unsigned code, const char* text) = nullptr;
+  bool (*lacks_privilege)(void* session, std::uint64_t privilege, bool is_silent) = nullptr;
+  unsigned (*spell_file_name)(const char* name, char* into, std::size_t room) = nullptr;
+  bool* trusts_functions = nullptr;  ///< `log_bin_trust_function_creators`
+
+  // For `repl.nonblocking_ddl`.
   void* log_mutex = nullptr;  ///< of the DDL log: an ALTER takes it at its end, whether it has failed or not
   bool (*create_appliers)(long count, bool has_their_lock) = nullptr;
   long long (*session_options)(const void* session, long long mask) = nullptr;
@@ -168,10 +174,14 @@ struct server_exports {
   [[nodiscard]] std::string binary_log_index() const;
   /// For its log: a line for each setting by which clients' writes do not reach the others as they are.
   [[nodiscard]] std::vector<std::string> bypasses() const;
+  /// Of a database or table whose name is in UTF-8.
+  [[nodiscard]] std::string file_name_of(const std::string& name) const;
   /// Null if the server does not tell. Seldom: it must not meet an INSTALL PLUGIN.
   [[nodiscard]] const void* variable(std::string_view name) const;
   /// Where the server keeps it: for that session, or else the global one. Null for no variable.
   [[nodiscard]] void* value(const void* variable, void* session = nullptr) const;
+  /// The global one of a set or an enumeration, which the server spells out in the calling thread's session.
+  [[nodiscard]] void* global_text(const void* variable) const;
 
   /// False: it has none of the names, and is not called like MariaDB's server. It gets the wsrep interface
   /// alone.

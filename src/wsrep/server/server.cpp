@@ -94,6 +94,7 @@ server::server(const abi::start& from)
     *names.next_query_id += first_query_id;
   card.founds_with = gtids_.founds_with();
   card.encrypts_tables = configured.encrypts_tables();
+  card.votes_on_ddl = names.is_mariadb && names.replication.is_whole;
   card.compares_ddl = can_compare_ddl(names);
   card.lets_commits_pass = !obstacle_to_passing(names).empty() ? passing::never
                            : *names.has_binary_log             ? passing::with_binlog

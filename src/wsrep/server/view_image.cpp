@@ -17,6 +17,7 @@ std::string server_card::text() const {
   made.set_compares_ddl(compares_ddl);
   made.set_passing(static_cast<wire::Card::Passing>(lets_commits_pass));
   made.set_encrypts_tables(encrypts_tables);
+  made.set_votes_on_ddl(votes_on_ddl);
   if (founds_with) {
     made.set_gtid_domain(founds_with->domain);
     made.set_gtid_server(founds_with->server);
@@ -40,6 +41,7 @@ server_card server_card::of(const member& one) {
     made.server = parse_uuid(one.id).value_or(uuid{});
     made.name = one.name;
   }
+  made.votes_on_ddl = said.votes_on_ddl();
   made.compares_ddl = one.arbitrator || said.compares_ddl();
   made.lets_commits_pass =
       wire::Card::Passing_IsValid(said.passing()) ? static_cast<passing>(said.passing()) : passing::never;

@@ -31,6 +31,7 @@ struct server_card {
   bool compares_ddl = false;         ///< it calls no DDL a success that has failed there, or was skipped
   passing lets_commits_pass = passing::unknown;
   bool encrypts_tables = false;
+  bool votes_on_ddl = false;  ///< see `ddl_votes`
 
   /// Servers number their rows by their place in a view, and tools write to the first: the one that runs
   /// longest.

@@ -401,10 +401,14 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
   if (is_dump && !commits_.pause()) return error(errc::closed, "this server has left the group");
   // Until the script has ended.
   const auto hold = std::make_shared<std::shared_ptr<void>>(is_dump ? at_end(commits_.resume) : nullptr);
+  if (is_backup) {
+    of_.schema.close_to_clients();
+    *hold = at_end([this] { of_.schema.open_to_clients(); });
+  }
   of_.queue_alone([this, request, what, is_backup, hold](void* applier, bool&) {
     if (is_backup) {
       of_.schema.begin_copy();
-      *hold = at_end([this] { of_.schema.end_copy(); });
+      *hold = at_end([this, closed = *hold] { of_.schema.end_copy(); });
     }
     of_.host.log(log_level::info, what + " at position " + std::to_string(of_.applied.passed()));
     if (!of_.life().is_primary() || !of_.host.give_copy(applier, request, of_.position())) given(-1);

@@ -9,6 +9,7 @@
 #include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/server/binlog_events.hpp"
+#include "wsrep/server/portable_ddl.hpp"
 #include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
@@ -83,6 +84,25 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   return true;
 }
 
+/// A server that comes late does not try what has failed in the cluster: the cause may not be here. But it
+/// has to abort the same streamed transactions.
+bool is_to_skip(const ddl_status& plan) {
+  const bool has_failed_without_effect = plan.is_final && plan.verdict.has_failed && !plan.verdict.is_partial;
+  return plan.decided == ddl_status::decision::skip || (has_failed_without_effect && !plan.has_ended_streams);
+}
+
+/// Of a statement that this server has run, or skipped. False: it has failed, and differs or may differ.
+bool follows_verdict(node& at, position_t change, const std::optional<ddl_outcome>& own) {
+  const bool may_have_streams = !at.folder.with(&folder_state::servers_with_parts).empty();
+  if (own) at.vote_on_ddl(change, result_vote(*own, may_have_streams && at.ddl.may_have_ended_streams()));
+  const std::optional<ddl_status> end = await_verdict(at, change);
+  if (!end) return false;
+  if (!own || own->agrees_with(end->verdict)) return true;
+  // Later a client's thread could write a position into the tables at any moment.
+  leave_for_outcome(at, change, *own, end->is_past && own->has_failed && !own->is_partial);
+  return false;
+}
+
 void fail_to_apply(node& at, position_t position) {
   if (at.has_failed()) return;  // it has said why
   at.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(position) +
@@ -107,21 +127,32 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   if (stops_at_lost_stream(at, set)) return;
   const recovered_position where{from_abi(set.about.at.history), set.at};
   if ((set.flags & abi::rolls_back) != 0 && !at.pass_without_commit(where)) return at.lose(set.at);
+  std::optional<ddl_status> plan;
+  if (set.ddl && !(plan = await_decision(at, set.at, set.nonblocking.has_value()))) return;
+  const ddl_turn turn(at, set.at, plan.has_value());
+  if (plan && plan->decided == ddl_status::decision::cancel) return at.pass(set.at);
+  const bool is_skipped =
+      plan ? is_to_skip(*plan) : is_ddl && !set.nonblocking && at.has_failed_in_vain(set.at);
   abi::buffer data{set.data.bytes.data(), set.data.bytes.size()};
-  std::string skipped;
-  const auto skip = [&] {
-    skipped = without_last_statement(data);
-    data = {skipped.data(), skipped.size()};
+  std::string rewritten;
+  const auto rewrite = [&](std::string events) {
+    rewritten = std::move(events);
+    data = {rewritten.data(), rewritten.size()};
   };
-  if (is_ddl && !set.nonblocking && at.has_failed_in_vain(set.at)) skip();
+  if (is_skipped && !set.nonblocking) rewrite(with_statement(data, empty_statement));
+  if (plan && !is_skipped && !plan->replacement.empty()) rewrite(with_statement(data, plan->replacement));
   std::optional<nonblocking_ddl> beside;
   const auto begin = [&] {
-    return set.nonblocking ? beside.emplace(at, true).begin(set.at, data, *set.nonblocking)
-                           : at.begin_change(set.at, data, set.source.has_value());
+    if (!set.nonblocking) return at.begin_change(set.at, data, set.source.has_value());
+    const auto at_origin = is_skipped ? std::optional(plan->verdict) : std::nullopt;
+    return beside.emplace(at, true).begin(set.at, data, *set.nonblocking, at_origin);
   };
   if (at.has_failed() || (is_change && !begin())) return at.lose(set.at);
   if (beside && beside->is_postponed()) return;
-  if (beside && beside->is_in_vain()) skip();
+  if (beside && beside->is_in_vain())
+    rewrite(with_statement(data, empty_statement));
+  else if (plan && !is_skipped)
+    rewrite(with_settings(at.host.names, data, {set.ddl->settings().begin(), set.ddl->settings().end()}));
   if (set.source && !at.keep(&folder_state::pass_change_of_source)) return at.lose(set.at);
   const position_t ahead = set.at - std::min(set.at, at.applied.passed());
   at.counted.apply_window.add(ahead);
@@ -132,21 +163,28 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const bool has_other_name_case = warn_of_other_name_case(at, set);
   const auto in_server = [&] {
     if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared, has_other_name_case);
-    if (beside) at.ddl.compare_later();
+    if (beside || plan) at.ddl.keep_outcome(plan.has_value());
+    std::optional<trusted_function> trust;
+    if (plan && subject_of(last_statement(data)) == ddl_subject::function) trust.emplace(at.host.names);
     const bool is_later_part = (set.flags & abi::begins) == 0;
     if (is_later_part) at.note_later_part(set.at, true);
     const int failure = at.host.apply(applier, handle, set.flags, data, set.about, is_last);
     if (is_later_part) at.note_later_part(set.at, false);
+    trust.reset();
     const std::optional<ddl_outcome> outcome = is_ddl ? at.ddl.end() : std::nullopt;
     if (beside && failure != 0) fail_to_apply(at, set.at);
     if (beside) beside->end(failure == 0 ? outcome : std::nullopt);
-    return failure == 0;
+    if (failure != 0 || beside || !plan) return failure == 0;
+    return follows_verdict(at, set.at, is_skipped ? std::nullopt : outcome);
   };
   const auto finish = [&] {
     return (beside && beside->has_passed()) || finish_change(at, set.creates_table, where, applier, is_last);
   };
   const auto with_source = [&](const auto& work) {
-    return set.source ? at.source.record(*set.source, work) : work();
+    // A replica stops at a statement that has failed, and its position stays before it.
+    const ddl_outcome verdict = plan ? at.ask(&ddl_votes::status_of, set.at).verdict : ddl_outcome();
+    const bool has_failed = verdict.has_failed || (is_skipped && verdict.error != 0);
+    return set.source && !has_failed ? at.source.record(*set.source, work) : work();
   };
   const bool is_applied = is_change ? in_server() && with_source(finish) : with_source(in_server);
   if (beside && beside->has_passed()) {
@@ -167,8 +205,10 @@ task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_po
   one.at = where.position;
   one.after = where.position - 1;
   one.run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
-    while (!mine->released.take(os::now() + std::chrono::milliseconds(100)))
+    std::optional<bool> has_run;
+    while (!(has_run = mine->released.take(os::now() + std::chrono::milliseconds(100))))
       if (at.has_failed()) return at.lose(where.position);
+    if (!*has_run) return;
     // After a crash the server drops the table until it has noted the statement's end.
     if (mine->creates_table) at.folder.doubt_for_a_while();
     if (at.schema.keeps_turn(where.position) &&

@@ -24,6 +24,7 @@ struct remote_set {
   position_t open_since = 0;
   bool needs_statement = false;  ///< see `open_changes::is_needed_by`
   std::optional<nonblocking_terms> nonblocking{};
+  std::optional<wire::Ddl> ddl{};  ///< its origin runs it first
 };
 
 void apply(node& at, void* applier, const remote_set& set, bool& is_last);

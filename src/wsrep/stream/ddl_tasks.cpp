@@ -21,12 +21,14 @@ void run_late(node& at, const saved_statement& statement, void* applier, bool& i
   if (!position) return run.end(std::nullopt);
   at.host.log(log_level::info,
               fmt::format("runs the DDL of position {} behind position {}", statement.at, *position));
-  const abi::buffer events{statement.events.data(), statement.events.size()};
+  const std::string with_session =
+      with_settings(at.host.names, {statement.events.data(), statement.events.size()}, statement.settings);
+  const abi::buffer events{with_session.data(), with_session.size()};
   const abi::meta about{to_abi({at.folder.with(&folder_state::history), *position}),
                         {to_abi(at.host.card.server), 0, 0},
                         static_cast<abi::seqno>(*position - 1)};
   at.ddl.begin_for_applier(*position, events, true, false);
-  at.ddl.compare_later();
+  at.ddl.keep_outcome(true);
   const bool is_applied = at.host.apply(applier, {0, nullptr}, abi::begins | abi::ends | abi::isolated,
                                         events, about, is_last) == 0;
   const std::optional<ddl_outcome> outcome = at.ddl.end();
@@ -86,7 +88,7 @@ task closing_task(node& at, position_t change, const ddl_outcome& verdict, const
     HAUBERK_ASSERT(own.has_value(), "the END of DDL is applied before its statement");
     if (!own->agrees_with(verdict)) {
       at.lose(where.position);
-      return leave_for_outcome(at, change, *own, verdict);
+      return leave_at_end(at, change, *own);
     }
     if (!at.keep([&](folder_state& data) { return data.begin_closing(where.position); }) ||
         !at.write_position(where, applier, is_last) || !at.folder.close_change()) {

@@ -38,6 +38,13 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
   const recovered_position at = here.value_or(recovered_position());
   const bool is_apart = of_.folder.with(&folder_state::is_apart);
   order_.start(at.position, is_apart);
+  const bool has_unconfirmed_ddl = of_.folder.with([&](const folder_state& data) {
+    return data.cut_table() && data.presumed() == table_effect::whole && !data.open_one();
+  });
+  of_.decide(&ddl_votes::start, at.position,
+             is_apart              ? ddl_votes::data::apart
+             : has_unconfirmed_ddl ? ddl_votes::data::unconfirmed
+                                   : ddl_votes::data::sound);
   const bool is_copy =
       of_.decide(&stays::enter, here, !of_.folder.with(&folder_state::servers_with_parts).empty(),
                  of_.folder.with(&folder_state::members));
@@ -111,7 +118,10 @@ bool stream_reader::is_owing() const {
   return owes_note_ || life.awaits_quorum() || (of_.voided.are_owed() && life.counts_on_quorum());
 }
 
+// A vote on DDL goes first: it explains the position that an answer tells.
 void stream_reader::pay() {
+  const bool owes_vote = !of_.tell_ddl_votes() && of_.life().counts_on_quorum();
+  if (of_.has_ddl_votes()) of_.decide(&ddl_votes::forget, of_.applied.passed());
   const views::news news = of_.decide(&views::end_event, order_.is_sound(), of_.applied.passed());
   const wire::Message* const note = order_.note();
   bool owes = note != nullptr || news.is_owed;
@@ -129,7 +139,7 @@ void stream_reader::pay() {
     }
   }
   if (!of_.tell_progress() && of_.life().counts_on_quorum()) owes = true;
-  owes = owes || order_.awaits_joiners();
+  owes = owes || owes_vote || order_.awaits_joiners();
   if (owes != owes_note_) owes_note_ = owes;
   if (of_.life().counts_on_quorum()) of_.voided.pay();
 }
@@ -158,7 +168,7 @@ void stream_reader::take(event& one) {
   if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one)) note_durability();
   if (const auto* now = std::get_if<view>(&one)) take(*now);
   if (const auto* step = std::get_if<policy>(&one)) order_.take(filler{step->position});
-  if (const auto* none = std::get_if<filler>(&one)) order_.take(*none);
+  if (const auto* none = std::get_if<filler>(&one)) take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) take(*mine);
   if (const auto* last = std::get_if<farewell>(&one)) end(*last);
   if (auto* asked = std::get_if<state_request>(&one))
@@ -177,7 +187,24 @@ void stream_reader::take(const outcome& mine) {
 // The server may never be shown this view, as when an unknown option ends it while it opens its tables.
 void stream_reader::take(const view& now) {
   if (servers_of(now).size() > 1) of_.keep(&folder_state::meet_other_server);
+  if (now.primary) count_ddl_votes(&ddl_votes::take_view, now, true);
   order_.take(now);
+}
+
+void stream_reader::take(const filler& none) {
+  if (none.past) count_ddl_votes(&ddl_votes::take_view, *none.past, false);
+  order_.take(none);
+}
+
+template <typename Input, typename... Arguments>
+void stream_reader::count_ddl_votes(Input input, const Arguments&... arguments) {
+  const bool had_open_ddl = of_.ask(&ddl_votes::has_open);
+  of_.decide(input, arguments...);
+  if (had_open_ddl && !of_.ask(&ddl_votes::has_open)) of_.turn.grant_claim();  // of a pause
+  if (!of_.ask(&ddl_votes::is_refuted)) return;
+  of_.keep(&folder_state::distrust);
+  order_.give_up(
+      "DDL may have ended otherwise here than in the cluster, which a crash kept from this server");
 }
 
 void stream_reader::take(const message& one) {
@@ -197,6 +224,8 @@ void stream_reader::take(const message& one) {
   const ordered next{one.position, one.sender, one.mine()};
   if (const position_t since = got_.said.open_since(); since != 0 && !next.is_mine)
     check_open_stream(from_abi(server_of(next, got_.said)), since);
+  if (of_.has_ddl_votes() || got_.said.has_ddl() || got_.said.has_vote())
+    count_ddl_votes(&ddl_votes::take_message, one.position, one.sender, got_.said);
   order_.take(next, got_, one.payload);
   got_.owner.reset();
 }
@@ -321,7 +350,8 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
                  lasting_bytes::of(got, got.data),
                  said.open_since(),
                  among.needs_statement,
-                 std::move(among.nonblocking)};
+                 std::move(among.nonblocking),
+                 said.has_ddl() ? std::optional(said.ddl()) : std::nullopt};
   of_.counted.queued.add(of_.queue.size());
   push({.at = one.at,
         .after = after,
@@ -385,16 +415,19 @@ void stream_reader::resume_open_change(position_t here) {
 stream_reader::ddl_order stream_reader::order_among_ddl(const ordered& one, const received_set& got) {
   const position_t at = one.at;
   const wire::Message& said = got.said;
-  ddl_order made{of_.out.changes.is_needed_by(at, got)};
+  ddl_order made{of_.out.changes.is_needed_by(got)};
   if (made.needs_statement) start_postponed(at - 1);
   if ((said.flags() & abi::isolated) == 0 && !said.creates_table()) return made;
   if (!said.has_nonblocking()) last_change_ = at;
   if (!said.has_nonblocking() || made.needs_statement) return made;
-  made.nonblocking = nonblocking_terms{.closed = {said.exclusive().begin(), said.exclusive().end()},
-                                       .with_binlog = said.nonblocking().with_binlog(),
-                                       .may_lack_relatives = last_change_ > said.nonblocking().looked_at(),
-                                       .is_past = !of_.out.changes.is_member() && !one.is_mine};
+  made.nonblocking =
+      nonblocking_terms{.closed = {said.exclusive().begin(), said.exclusive().end()},
+                        .with_binlog = said.nonblocking().with_binlog(),
+                        .may_lack_relatives = last_change_ > said.nonblocking().looked_at(),
+                        .is_past = !of_.out.changes.is_member() && !one.is_mine,
+                        .settings = {said.ddl().settings().begin(), said.ddl().settings().end()}};
   of_.out.changes.begin(at, made.nonblocking->closed);
+  of_.decide(&ddl_votes::leave_to_end, at);
   postponed_ = made.nonblocking->is_past ? at : 0;
   return made;
 }

@@ -45,6 +45,9 @@ class stream_reader final : private sequence_taker {
   void check_open_stream(const uuid& server, position_t since);
   void note_own_part(const wire::Message& said, position_t at);
   void take(const view& now);
+  void take(const filler& none);
+  template <typename Input, typename... Arguments>
+  void count_ddl_votes(Input input, const Arguments&... arguments);
   void take(const outcome& mine);
   void take(const message& one);
   void end(const farewell& last);

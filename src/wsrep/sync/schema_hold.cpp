@@ -14,9 +14,16 @@ void schema_hold::begin_copy() {
   changed_.wait(hold, [this] { return changes_ == 0; });
 }
 
-void schema_hold::await_copies() {
+void schema_hold::close_to_clients() {
   std::unique_lock hold(mutex_);
-  changed_.wait(hold, [this] { return copies_ == 0; });
+  ++closings_;
+  changed_.wait(hold, [this] { return announced_ == 0; });
+}
+
+schema_hold::announcement::announcement(schema_hold& of) : of_(of) {
+  std::unique_lock hold(of_.mutex_);
+  of_.changed_.wait(hold, [this] { return of_.closings_ == 0; });
+  ++of_.announced_;
 }
 
 void schema_hold::begin_change() {
@@ -30,6 +37,7 @@ bool schema_hold::is_changing() {
   return changes_ != 0;
 }
 
+void schema_hold::open_to_clients() { add(closings_, -1); }
 void schema_hold::end_copy() { add(copies_, -1); }
 void schema_hold::end_change() { add(changes_, -1); }
 void schema_hold::begin_pause() { add(pauses_, 1); }

@@ -13,12 +13,25 @@ namespace hauberk::wsrep {
 /// Safe from any thread.
 class schema_hold {
  public:
-  /// Returns once no change runs. None begins until `end_copy`.
+  /// Around a copy, on a thread that no applier waits for. It returns once no client's change is on its way.
+  void close_to_clients();
+  void open_to_clients();
+  /// Within that. Returns once no change runs. None begins until `end_copy`.
   void begin_copy();
   void end_copy();
 
-  /// For a client here, before its change is sent: so it alone waits, and not all that is ordered behind it.
-  void await_copies();
+  /// From before a client's change is sent until it has begun. So that client alone waits for a copy, and not
+  /// every server that waits for its change.
+  class announcement {
+   public:
+    explicit announcement(schema_hold& of);
+    announcement(const announcement&) = delete;
+    announcement& operator=(const announcement&) = delete;
+    ~announcement() { of_.add(of_.announced_, -1); }
+
+   private:
+    schema_hold& of_;
+  };
   void begin_change();
   void end_change();
   [[nodiscard]] bool is_changing();
@@ -36,7 +49,7 @@ class schema_hold {
 
   os::mutex mutex_;
   os::condition changed_;
-  int copies_ = 0, changes_ = 0, pauses_ = 0;
+  int closings_ = 0, announced_ = 0, copies_ = 0, changes_ = 0, pauses_ = 0;
   std::atomic<position_t> kept_turn_{0};
 };
 

@@ -36,7 +36,7 @@ namespace hauberk::simulator::nodes {
   M(newer_data_given_up) M(data_restored) M(cloned) M(options_edited) M(start_hindered) M(group_split) \
   /* rare, or only with one kind of program */ \
   M(recovery_failed) M(positions_removed) M(taken_over) M(replayed_by_advice) M(restored_beside_history) \
-  M(failed_change_skipped) M(cut_change_unknown) M(alter_differs)
+  M(failed_change_skipped) M(cut_change_unknown) M(alter_differs) M(origin_outvoted) M(verdict_lost)
 // clang-format on
 #define HAUBERK_MOMENT_VALUE(name) name,
 #define HAUBERK_MOMENT_NAME(name) #name,

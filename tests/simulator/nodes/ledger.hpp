@@ -26,6 +26,8 @@ enum class statement : std::uint8_t {
   streamed_rows,  ///< sent in parts
   alter,          ///< runs alone, rewrites a table, and is not written together with its position
   failing_alter,
+  create_user,    ///< DDL that is short, and has no rows
+  refused_grant,  ///< fails at its client's server alone, and would succeed at any other
   create_select,  ///< makes a table of its own
   read,           ///< with `wsrep_sync_wait`
 };

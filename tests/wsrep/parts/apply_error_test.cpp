@@ -14,7 +14,7 @@ namespace {
 using meaning = apply_error::meaning;
 
 apply_error ddl_error(std::string_view statement, std::uint32_t code, const std::string& text = "") {
-  return {.error = {code, text}, .kind = ddl_kind::of(statement), .setting = {7}, .is_compared = true};
+  return {.error = {code, text}, .kind = ddl_kind::of({statement}), .setting = {7}, .is_compared = true};
 }
 
 TEST(ApplyError, OnlyNamedErrorsCanWinAVote) {
@@ -114,17 +114,18 @@ std::string events_of(const std::string& statement, bool has_checksums) {
 TEST(BinlogEvents, HaveTheTextOfTheLastStatement) {
   for (const bool has_checksums : {false, true}) {
     const std::string events = events_of("DROP TABLE t", has_checksums);
-    EXPECT_EQ(last_statement({events.data(), events.size()}), "DROP TABLE t");
+    EXPECT_EQ(last_statement({events.data(), events.size()}).text, "DROP TABLE t");
+    EXPECT_EQ(last_statement({events.data(), events.size()}).database, "db");
   }
 }
 
 // The checksum is zlib's CRC-32 of that event.
 TEST(BinlogEvents, AreCopiedWithAStatementThatDoesNothing) {
   const std::string plain = events_of("DROP TABLE t", false), summed = events_of("DROP TABLE t", true);
-  EXPECT_EQ(without_last_statement({plain.data(), plain.size()}), events_of("DO 0        ", false));
+  EXPECT_EQ(with_statement({plain.data(), plain.size()}, empty_statement), events_of("DO 0", false));
   std::string expected = events_of("DO 0        ", true);
   expected.replace(expected.size() - 4, 4, "\x71\x7a\xe0\x0a");
-  EXPECT_EQ(without_last_statement({summed.data(), summed.size()}), expected);
+  EXPECT_EQ(with_statement({summed.data(), summed.size()}, "DO 0        "), expected);
 }
 
 TEST(BinlogEvents, ThatAreDamagedAreReadWithinTheirBounds) {
@@ -133,9 +134,9 @@ TEST(BinlogEvents, ThatAreDamagedAreReadWithinTheirBounds) {
     std::minstd_rand chance(seed + 1);
     std::string events = whole.substr(0, whole.size() - chance() % 40);
     for (int count = 0; count < 3; ++count) events[chance() % events.size()] = static_cast<char>(chance());
-    const std::string_view text = last_statement({events.data(), events.size()});
-    ASSERT_THAT(events, testing::HasSubstr(std::string(text))) << "seed " << seed;
-    ASSERT_EQ(without_last_statement({events.data(), events.size()}).size(), events.size());
+    const sql_text text = last_statement({events.data(), events.size()});
+    ASSERT_THAT(events, testing::HasSubstr(std::string(text.text))) << "seed " << seed;
+    ASSERT_EQ(with_statement({events.data(), events.size()}, text.text).size(), events.size());
     const ddl_kind kind = ddl_kind::of(text);
     ASSERT_FALSE(kind.only_drops && kind.changes_nothing) << "seed " << seed;
   }

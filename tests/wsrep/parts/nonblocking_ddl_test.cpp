@@ -49,26 +49,29 @@ TEST(NonblockingDdl, clauses_that_reach_beyond_the_table_are_named) {
        {"ALTER TABLE t ADD INDEX (a)", "alter table t engine = innodb",
         "ALTER TABLE t ENGINE='InnoDB', FORCE", "ALTER TABLE t RENAME COLUMN a TO b, RENAME INDEX c TO d",
         "ALTER TABLE t ADD next INT", "ALTER TABLE t ADD `partition` INT COMMENT 'references' /* rename */",
-        "OPTIMIZE TABLE t"})
-    EXPECT_EQ(far_reaching_clause(plain), "") << plain;
-  EXPECT_EQ(far_reaching_clause("ALTER TABLE t FORCE, rename u"), "RENAME");
-  EXPECT_EQ(far_reaching_clause("ALTER TABLE t ENGINE Aria"), "ENGINE");
-  EXPECT_EQ(far_reaching_clause("ALTER TABLE t PARTITION BY HASH (a)"), "PARTITION");
-  EXPECT_EQ(far_reaching_clause("ALTER TABLE t ADD a INT REFERENCES u (a)"), "REFERENCES");
-  EXPECT_EQ(far_reaching_clause("ALTER TABLE t ADD a INT DEFAULT (NEXT VALUE FOR s)"), "a sequence");
+        "OPTIMIZE TABLE t", "ALTER TABLE engine ADD engine INT, ADD INDEX (engine)"})
+    EXPECT_EQ(far_reaching_clause({plain}), "") << plain;
+  EXPECT_EQ(far_reaching_clause({"ALTER TABLE t FORCE, rename u"}), "RENAME");
+  const char* const with_path = "ALTER TABLE t ADD a TEXT DEFAULT 'C:\\', RENAME TO u";
+  EXPECT_EQ(far_reaching_clause({with_path, "", sql_text::no_backslash_escapes}), "RENAME");
+  EXPECT_EQ(far_reaching_clause({"ALTER TABLE t ENGINE Aria"}), "ENGINE");
+  EXPECT_EQ(far_reaching_clause({"ALTER TABLE t PARTITION BY HASH (a)"}), "PARTITION");
+  EXPECT_EQ(far_reaching_clause({"ALTER TABLE t ADD a INT REFERENCES u (a)"}), "REFERENCES");
+  EXPECT_EQ(far_reaching_clause({"ALTER TABLE t ADD a INT DEFAULT (NEXT VALUE FOR s)"}), "a sequence");
 }
 
 TEST(NonblockingDdl, the_log_gives_a_reason_only_for_statements_that_may_take_long) {
-  EXPECT_TRUE(may_rebuild_table("SET STATEMENT lock_wait_timeout = 1 FOR ALTER TABLE t FORCE"));
-  EXPECT_TRUE(may_rebuild_table("OPTIMIZE TABLE t, u"));
-  EXPECT_TRUE(may_rebuild_table("CREATE UNIQUE INDEX i ON t (a)"));
+  EXPECT_TRUE(may_rebuild_table({"SET STATEMENT lock_wait_timeout = 1 FOR ALTER TABLE t FORCE"}));
+  EXPECT_TRUE(may_rebuild_table({"OPTIMIZE TABLE t, u"}));
+  EXPECT_TRUE(may_rebuild_table({"CREATE UNIQUE INDEX i ON t (a)"}));
   for (const char* const other :
        {"CREATE TABLE t (a INT)", "ALTER USER u ACCOUNT LOCK", "SET PASSWORD = ''", ""})
-    EXPECT_FALSE(may_rebuild_table(other)) << other;
+    EXPECT_FALSE(may_rebuild_table({other})) << other;
 }
 
 TEST(NonblockingDdl, only_releases_that_name_all_locked_tables_qualify) {
-  for (const char* const good : {"10.11.19-MariaDB-0+deb12u1", "10.11.100", "11.8.9-MariaDB-log"})
+  for (const char* const good :
+       {"10.11.19-MariaDB-0+deb12u1", "10.11.100", "11.8.9-MariaDB-log", "11.4.13", "12.3.3"})
     EXPECT_TRUE(is_release_for_passing(good)) << good;
   for (const char* const other :
        {"10.11.18-MariaDB", "10.11.2", "11.8.8", "10.6.30", "12.0.19", "10.11.", ""})
@@ -82,7 +85,8 @@ TEST(NonblockingDdl, the_option_is_read_in_any_case) {
 }
 
 TEST(NonblockingDdl, a_path_is_read_back_only_in_ascii) {
-  EXPECT_EQ(names_in("my@002ddb/t@00201"), (table_statement{"my-db", "t 1"}));
+  EXPECT_EQ(names_in("my@002ddb/t@00201"), (table_name{"my-db", "t 1"}));
+  EXPECT_EQ(names_in("d/aux@@@"), (table_name{"d", "aux"}));
   for (const char* const other : {"d/@0k", "d/@00e4", "d/@4e2d", "d/@00", "d/@"})
     EXPECT_EQ(names_in(other), std::nullopt) << other;
 }
@@ -238,7 +242,9 @@ TEST_F(OpenChanges, the_first_end_counts) {
   EXPECT_EQ(hear("c", wire::Progress::END, 1062), news::ends);
   EXPECT_EQ(hear("a", wire::Progress::END), news::none);
   EXPECT_EQ(changes.verdict_on(change), (ddl_outcome{true, 1062}));
-  EXPECT_EQ(changes.await_barrier(change, os::now()), last - 1);
+  EXPECT_FALSE(changes.is_closed(change));
+  changes.close(change);
+  EXPECT_TRUE(changes.is_closed(change));
 }
 
 TEST_F(OpenChanges, data_from_within_a_change_are_noticed_at_its_end) {

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <filesystem>
 #include <fstream>
+#include <regex>
 #include <string>
 #include <thread>
 
@@ -18,25 +19,25 @@ namespace hauberk::wsrep {
 namespace {
 
 TEST(TableStatement, NamesTheTableHoweverItIsWritten) {
-  for (const char* text : {"ALTER TABLE d.t ADD a INT", "alter online ignore table if exists `d` . `t` force",
-                           "/* x.y */ ALTER -- e.u\n TABLE \"t\" RENAME TO u",
-                           "CREATE OR REPLACE UNIQUE INDEX `on` USING BTREE ON t(a)",
-                           "DROP INDEX IF EXISTS i ON d.t", "OPTIMIZE TABLE t"})
-    EXPECT_EQ(table_statement::of(text, "d"), (table_statement{"d", "t"})) << text;
-  EXPECT_EQ(table_statement::of("OPTIMIZE TABLE e.`A-b c`", ""), (table_statement{"e", "A-b c"}));
+  for (const char* text :
+       {"ALTER TABLE d.t ADD a INT", "alter online ignore table if exists `d` . `t` force",
+        "/* x.y */ ALTER -- e.u\n TABLE \"t\" RENAME TO u",
+        "CREATE OR REPLACE UNIQUE INDEX `on` USING BTREE ON t(a)", "DROP INDEX IF EXISTS i ON d.t",
+        "SET STATEMENT sql_mode='' FOR ALTER TABLE t FORCE", "OPTIMIZE TABLE t"})
+    EXPECT_EQ(altered_table({text, "d", sql_text::ansi_quotes}), (table_name{"d", "t"})) << text;
+  EXPECT_EQ(altered_table({"OPTIMIZE TABLE e.`A-b c`", "", sql_text::ansi_quotes}),
+            (table_name{"e", "A-b c"}));
 }
 
 TEST(TableStatement, IsNothingWhereTheServerMightReadItOtherwise) {
   for (const char* text :
        {"", "ALTER", "ALTER TABLE", "ALTER TABLE d.", "ALTER TABLE .t FORCE", "ALTER TABLE `t",
-        "ALTER TABLE 't' FORCE", "ALTER TABLE `a``b` FORCE", "ALTER TABLE \"a\\\" FORCE",
-        "ALTER TABLE t\xc3\xa4 FORCE", "ALTER TABLE /*!999999 e.*/t FORCE",
-        "ALTER TABLE /*m!999999 e.*/t FORCE", "ALTER TABLE t import tablespace",
-        "SET STATEMENT sql_mode='' FOR ALTER TABLE t FORCE", "OPTIMIZE TABLE t, u",
+        "ALTER TABLE 't' FORCE", "ALTER TABLE t\xc3\xa4 FORCE", "ALTER TABLE /*!999999 e.*/t FORCE",
+        "ALTER TABLE /*M!999999 e.*/t FORCE", "ALTER TABLE t import tablespace", "OPTIMIZE TABLE t, u",
         "ALTER VIEW t AS SELECT 1", "CREATE TABLE t (a INT)", "DROP TABLE t",
         "CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW DO 1"})
-    EXPECT_FALSE(table_statement::of(text, "d")) << text;
-  EXPECT_FALSE(table_statement::of("ALTER TABLE t FORCE", ""));
+    EXPECT_FALSE(altered_table({text, "d", sql_text::ansi_quotes})) << text;
+  EXPECT_FALSE(altered_table({"ALTER TABLE t FORCE", "", sql_text::ansi_quotes}));
 }
 
 class DataFolder : public testing::Test {
@@ -58,6 +59,9 @@ class TableFiles : public DataFolder {
     names.binary_log_name = &log_name;
     names.binary_log_index_name = &index_name;
     names.position_in_tables = [] { return to_abi(recovered_position{uuid{{1}}, 7}); };
+    names.ddl.spell_file_name = [](const char* name, char* into, std::size_t room) {
+      return static_cast<unsigned>(std::regex_replace(name, std::regex("-"), "@002d").copy(into, room));
+    };
     names.make_uuid = [](unsigned char* into) {
       std::ranges::copy(std::string_view("earlier own tail"), into);
     };

@@ -89,8 +89,8 @@ void server::run_client() {
   statement kind = chance().percent(10) ? statement::read : statement::rows;
   if (chance().percent(around.percent_streamed) || around.streams_all) kind = statement::streamed_rows;
   if (chance().percent(around.percent_ddl) && !around.spares_schema)
-    kind = pick(chance(),
-                {statement::alter, statement::alter, statement::failing_alter, statement::create_select});
+    kind = pick(chance(), {statement::alter, statement::alter, statement::alter, statement::failing_alter,
+                           statement::create_select, statement::create_user, statement::refused_grant});
   if (database() != nullptr) database()->run(kind);
 }
 
@@ -166,7 +166,7 @@ std::optional<bool> sync_redo_log() {
 table_sync::table_sync(std::string folder, bool includes_definitions)
     : top_(std::move(folder)), includes_definitions_(includes_definitions) {}
 
-bool table_sync::run() {
+bool table_sync::run(const std::optional<scope>& /*only*/) {
   process::current().sleep_below(this_server().sync_max);
   ++count_;
   return true;

@@ -485,9 +485,17 @@ class trial {
       (chance_.percent(50) || is_only_copy ? one.disk.is_full : one.innodb.fails_a_sync) = true;
     const statement next =
         at.next_mishap == mishap::cannot_alter ? statement::alter : statement::failing_alter;
-    if (mariadb* const other = servers_[any()].database()) other->run(next);
-    time().after(1s, [&one, &at] {
-      at.next_mishap = mishap::none;
+    server& origin = servers_[any()];
+    // Or it goes wrong at all but the client's server.
+    std::vector<storage*> befallen{&at};
+    if (at.next_mishap == mishap::cannot_alter && &origin != &one && chance_.percent(50))
+      for_all([&](mariadb& other) {
+        if (&other.store().home != &origin) befallen.push_back(&other.store());
+      });
+    for (storage* const each : befallen) each->next_mishap = at.next_mishap;
+    if (origin.database() != nullptr) origin.database()->run(next);
+    time().after(1s, [&one, befallen] {
+      for (storage* const each : befallen) each->next_mishap = mishap::none;
       one.disk.is_full = one.innodb.fails_a_sync = false;
     });
   }

@@ -23,6 +23,17 @@ void* mariadb::find_symbol(const std::string& name) {
       {"thd_kill_level", address_of(+[](const void* /*session*/) { return 0; })},
       {"thd_get_error_number", address_of(+[](const void* /*session*/) { return self().store_.ddl_error; })},
       {"thd_get_error_message", address_of(+[](const void* /*session*/) { return ""; })},
+      {"my_message", address_of(+[](unsigned /*code*/, const char* text, unsigned long /*flags*/) {
+         self().store_.errors_for_clients[&process::this_thread()] = text;
+       })},
+      {"_Z12push_warningP3THDN21Sql_state_errno_level18enum_warning_levelEjPKc",
+       address_of(+[](void* /*session*/, int /*level*/, unsigned /*code*/, const char* /*text*/) {})},
+      {"_Z19check_global_accessP3THD11privilege_tb",
+       address_of(+[](void* /*session*/, std::uint64_t /*privilege*/, bool /*is_silent*/) { return false; })},
+      {"_Z21tablename_to_filenamePKcPcm", address_of(+[](const char* name, char* into, std::size_t room) {
+         return static_cast<unsigned>(std::string_view(name).copy(into, room));
+       })},
+      {"trust_function_creators", &trusts_functions_},
       {"wsrep_ignore_apply_errors", &store_.ignored_errors},
       {"use_slave_mask", &skips_errors_},
       {"_Z14get_rpl_filterP25st_mysql_const_lex_string",

@@ -205,6 +205,7 @@ void mariadb::log(abi::log_level level, const std::string& text) {
       {"other tables commit during", moment::alter_passed},
       {"runs the DDL of position", moment::alter_run_late},
       {" in the cluster. This server ends", moment::alter_differs},
+      {"and a crash has taken from the log", moment::verdict_lost},
       {"left as it was told", moment::left_group},
       {"and the checkpoint at", moment::replayed_from_checkpoint},
   });

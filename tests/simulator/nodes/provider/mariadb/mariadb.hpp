@@ -113,7 +113,7 @@ class mariadb {
   const std::string peers_ = "gcomm://" + around_.addresses();
   const char *address_ = peers_.c_str(), *start_position_ = "";
   std::string tables_folder_, version_ = "10.11.19-MariaDB";
-  bool skips_errors_ = false, syncs_definitions_ = true, replicates_ = true;
+  bool trusts_functions_ = false, skips_errors_ = false, syncs_definitions_ = true, replicates_ = true;
   unsigned long rejects_queries_ = 0;
   std::uint64_t mode_ = 0;
   int argument_count_ = 0;

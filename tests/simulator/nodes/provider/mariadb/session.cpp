@@ -43,10 +43,10 @@ session::session(storage& at, statement kind)
 
 void session::run() {
   if (plan_.kind == statement::read) return read();
-  const bool is_alone = plan_.kind == statement::alter || plan_.kind == statement::failing_alter;
+  const bool is_alone = plan_.kind >= statement::alter && plan_.kind <= statement::refused_grant;
   const answer told = is_alone ? alter() : change_rows();
   if (told == answer::unknown || is_cut_off()) return at_.home.reach(moment::outcome_unknown);
-  if (plan_.kind == statement::failing_alter) return;
+  if (plan_.kind == statement::failing_alter || plan_.kind == statement::refused_grant) return;
   around_.time.say(at_.home.name, "answers transaction " + std::to_string(me_->id));
   if (told == answer::ok) around_.book.acknowledge(me_->id, content_);
   plan_.is_refused = told == answer::refused;
@@ -66,27 +66,37 @@ void session::read() {
 }
 
 session::answer session::alter() {
+  const bool is_of_table = plan_.kind == statement::alter || plan_.kind == statement::failing_alter;
   const std::size_t first = chance_.below(rows_max / rows_per_table) * rows_per_table;
-  for (std::size_t row = first; row < first + rows_per_table; ++row) plan_.rows.push_back(row);
+  for (std::size_t row = first; is_of_table && row < first + rows_per_table; ++row) plan_.rows.push_back(row);
   const std::string table = table_of(first);
   const std::array parts{abi::buffer{"sys", 3}, abi::buffer{table.data(), table.size()}};
-  const abi::key key{parts.data(), parts.size()};
+  const abi::key key{parts.data(), is_of_table ? parts.size() : 1};
   const event_bytes what = unsent_rows();
   std::string events(sizeof what, '\0');
   std::memcpy(events.data(), &what, sizeof what);
-  plan_.may_be_passed = around_.passes_ddl && (plan_.kind == statement::alter || chance_.percent(50));
-  if (plan_.kind == statement::alter || plan_.may_be_passed)
-    events += query_event("ALTER TABLE sys." + table + " FORCE");
+  plan_.may_be_passed =
+      around_.passes_ddl && is_of_table && (plan_.kind == statement::alter || chance_.percent(50));
+  const bool is_plain = plan_.kind == statement::alter || plan_.may_be_passed;
+  events += query_event(plan_.kind == statement::create_user     ? "CREATE USER u"
+                        : plan_.kind == statement::refused_grant ? "GRANT r TO u"
+                        : is_plain                               ? "ALTER TABLE sys." + table + " FORCE"
+                                   : "ALTER TABLE sys." + table + " FORCE /*! */");
   const abi::buffer data{events.data(), events.size()};
   if (provider_.to_execute_start(&provider_, me_->id, &key, 1, &data, 1, abi::begins | abi::ends, &about_) !=
       abi::ok)
     return answer::refused;
   const failure error = at_.change_schema(me_->id, about_);
   content_ = plan_.may_be_passed ? at_.data.alters : at_.data.content;
-  at_.write_position_of(me_->id, about_, error);
+  at_.write_position_of(me_->id, about_);
   if (error.code != 0) at_.home.reach(moment::vote_begun);
   const abi::buffer words{error.words.data(), error.words.size()};
   provider_.to_execute_end(&provider_, me_->id, &words);
+  if (const auto told = at_.errors_for_clients.extract(&process::this_thread())) {
+    const bool is_outvoted = told.mapped().find("does not count") != std::string::npos;
+    if (is_outvoted) at_.home.reach(moment::origin_outvoted);
+    return is_outvoted && around_.is_durable ? answer::refused : answer::unknown;
+  }
   const bool may_have_succeeded_elsewhere = error.code != 0 && plan_.kind == statement::alter;
   return may_have_succeeded_elsewhere ? answer::unknown : answer::ok;
 }

@@ -13,6 +13,9 @@
 namespace hauberk::simulator::nodes {
 namespace {
 
+/// No transaction of a client here has the id of a stream that an applier holds.
+constexpr std::uint64_t ids_of_other_servers = std::uint64_t{1} << 32U;
+
 std::shared_ptr<holder> make_holder(holder::kind is, transaction_id id, const uuid& server = {}) {
   auto made = std::make_shared<holder>();
   made->is = is;
@@ -51,6 +54,8 @@ void storage::unlock_all(const holder& of) {
 void storage::seize(const std::shared_ptr<holder>& by, std::size_t row, abi::seqno at, bool is_ddl) {
   while (const std::shared_ptr<holder> owner = locks_.at(row)) {
     if (owner->is == holder::kind::stream && is_ddl) {
+      abi::seqno victim_at = 0;
+      provider.abort_certification(&provider, at, owner->id + ids_of_other_servers, &victim_at);
       end_stream(owner->id);
     } else if (owner->is != holder::kind::client) {
       fail("certification", home.name + " applies transaction " + std::to_string(by->id) + " beside " +
@@ -103,9 +108,10 @@ void storage::write_position(const recovered_position& at, bool is_judged) {
   if (last != 0) home.around.book[last].was_seen = true;
 }
 
-void storage::write_position_of(transaction_id which, const abi::meta& about, const failure& error) {
+// The result of DDL at one server is not yet the cluster's. What commits behind it is judged.
+void storage::write_position_of(transaction_id which, const abi::meta& about) {
   recovered_position at = *wsrep::from_abi(about.at);
-  if (!home.around.book[which].may_be_passed) return write_position(at, error.code == 0);
+  if (!home.around.book[which].may_be_passed) return write_position(at, false);
   if (at.history == data.at.history) at.position = std::max(at.position, data.in_other_segments);
   const bool goes_back = at.position < data.at.position;
   const transaction_id of_client = std::exchange(unseen_, 0);
@@ -191,11 +197,15 @@ failure storage::change_schema(transaction_id which, const abi::meta& about) {
   const definition made{which, home.last_ddl_at, home.starts};
   home.reach(moment::change_begun);
   if (one.may_be_passed) rebuild_table(me, about);
+  if (!one.may_be_passed && !one.rows.empty() && which % 4 == 0) threads.sleep_below(500ms);
   wait([] { return false; }, stalled_until);
   work();
-  constexpr unsigned table_exists = 1050, no_room_to_sort = 1878;
+  constexpr unsigned table_exists = 1050, access_denied = 1698, no_room_to_sort = 1878;
   failure error;
-  if (one.kind == statement::failing_alter) {
+  if (one.kind == statement::refused_grant) {
+    ++counter.number;
+    error.code = access_denied;
+  } else if (one.kind == statement::failing_alter) {
     ++counter.number;
     if (next_mishap != mishap::lone_success) error.code = table_exists;
     if (error.code == 0) next_mishap = mishap::none;
@@ -247,18 +257,21 @@ int storage::apply(const ordered_set& set, std::uint32_t flags, const abi::buffe
   std::memcpy(&what, bytes.bytes, sizeof what);
   if ((flags & abi::isolated) == 0 && home.around.book[what.id].kind != statement::create_select)
     return apply_rows(set, flags, what, is_replay);
-  if (wsrep::last_statement(bytes).starts_with("DO 0")) {
+  if (wsrep::last_statement(bytes).text == wsrep::empty_statement) {
     ++counter.number;
     ddl_error = 0;
     home.reach(moment::failed_change_skipped);
     return in_order(set, {}) ? 0 : 1;
   }
-  const bool may_be_passed = home.around.book[what.id].may_be_passed;
-  if (may_be_passed) provider.commit_order_enter(&provider, &set.handle, &set.about);
+  if (home.around.book[what.id].kind == statement::refused_grant)
+    fail("refused_is_gone",
+         home.name + " runs transaction " + std::to_string(what.id) + ", which was refused");
+  const bool is_ddl = (flags & abi::isolated) != 0;
+  if (is_ddl && provider.commit_order_enter(&provider, &set.handle, &set.about) != abi::ok) return 1;
   const failure error = change_schema(what.id, set.about);
   if (error.words.empty()) ddl_error = 0;  // an applier forgets what it ignores
-  if (!may_be_passed) return in_order(set, {}, error) ? 0 : 1;
-  write_position_of(what.id, set.about, error);
+  if (!is_ddl) return in_order(set, {}, error) ? 0 : 1;
+  write_position_of(what.id, set.about);
   const abi::buffer words{error.words.data(), error.words.size()};
   return provider.commit_order_leave(&provider, &set.handle, &set.about, &words) == abi::ok ? 0 : 1;
 }

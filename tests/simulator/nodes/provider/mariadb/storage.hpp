@@ -86,9 +86,10 @@ class storage {
   unsigned ignored_errors;  ///< `wsrep_ignore_apply_errors`
   wsrep::server_exports::error_hook on_error = [](unsigned /*code*/, const char* /*text*/,
                                                   unsigned long /*flags*/) {};
-  transaction_id recovering = 0;  ///< whose parts it cannot load
-  fiber* ddl_thread = nullptr;    ///< of the last DDL
-  unsigned ddl_error = 0;         ///< what its session still shows
+  transaction_id recovering = 0;                     ///< whose parts it cannot load
+  fiber* ddl_thread = nullptr;                       ///< of the last DDL
+  unsigned ddl_error = 0;                            ///< what its session still shows
+  std::map<fiber*, std::string> errors_for_clients;  ///< that the provider has raised
 
   ddl_log_mutex ddl_log;
 
@@ -122,7 +123,7 @@ class storage {
   void write_ddl_log();
   void write_position(const recovered_position& at, bool is_judged = true);
   /// Behind DDL. Commits may have passed it.
-  void write_position_of(transaction_id which, const abi::meta& about, const failure& error);
+  void write_position_of(transaction_id which, const abi::meta& about);
   void erase_position();
 
   // ---- parts of other servers' transactions ----

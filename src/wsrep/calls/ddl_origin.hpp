@@ -1,0 +1,62 @@
+// A client's DDL at its own server, which runs it first and decides whether the others do (../ddl.md). For
+// that client's thread.
+#pragma once
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "wsrep/node/node.hpp"
+#include "wsrep/server/ddl_kind.hpp"
+
+namespace hauberk::wsrep {
+
+/// The statement of the calling thread's client ends with this error, also if it has succeeded here.
+void tell_client(const server_exports& names, const std::string& error);
+
+/// All servers wait for the origin from the statement's position on, so it is sent only once this server has
+/// nearly caught up. And only once no other DDL is open, which leaves moments for a backup to begin.
+[[nodiscard]] bool await_turn_to_send(node& of);
+
+class ddl_origin {
+ public:
+  /// Before it is sent. It fills the write set and `terms`.
+  ddl_origin(node& of, transaction& one, std::span<const abi::key> keys, const abi::buffer& events);
+  ddl_origin(const ddl_origin&) = delete;
+  ddl_origin& operator=(const ddl_origin&) = delete;
+  ~ddl_origin() { end_timer(); }
+
+  [[nodiscard]] const wire::Ddl& terms() const noexcept { return terms_; }
+
+  /// In its turn, before it runs. False: it is refused, and no server runs it.
+  [[nodiscard]] bool may_run();
+  /// From now on the others may run it, too, if it takes long.
+  void start_timer();
+  /// Right after it has run: tells the others what to do. True if it has surely left no trace here.
+  [[nodiscard]] bool decide(ddl_outcome& outcome);
+
+ private:
+  [[nodiscard]] bool has_table(const table_name& name) const;
+  [[nodiscard]] bool names_only_logs() const;
+  [[nodiscard]] std::string why_refused();
+  /// Differs once the statement has had an effect. Nothing if it cannot be read.
+  [[nodiscard]] std::optional<std::string> fingerprint() const;
+  [[nodiscard]] std::optional<bool> has_had_effect(bool has_failed) const;
+  void end_timer();
+
+  node& of_;
+  const server_exports& names_;
+  transaction& one_;
+  std::vector<table_name> keys_;  // a database has no table
+  std::string events_;
+  sql_text statement_;  // within those
+  ddl_kind kind_;
+  wire::Ddl terms_;
+  std::optional<std::string> before_;
+  bool may_meet_streams_ = false;
+  os::mailbox<bool> has_ended_;
+  std::optional<os::thread> timer_;
+};
+
+}  // namespace hauberk::wsrep

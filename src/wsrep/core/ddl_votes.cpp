@@ -1,0 +1,333 @@
+#include "wsrep/core/ddl_votes.hpp"
+
+#include <algorithm>
+#include <cstring>
+
+#include "base/format.hpp"
+#include "wsrep/server/abi.hpp"
+#include "wsrep/server/view_image.hpp"
+
+namespace hauberk::wsrep {
+namespace {
+
+using decision = ddl_status::decision;
+
+uuid server_in(std::string_view bytes) {
+  uuid server;
+  if (bytes.size() == server.bytes.size()) std::memcpy(server.bytes.data(), bytes.data(), bytes.size());
+  return server;
+}
+
+std::string bytes_of(const uuid& server) {
+  return {reinterpret_cast<const char*>(server.bytes.data()), server.bytes.size()};
+}
+
+/// A success needs half of the voters, and a failure more. If all have voted and none has that, the most
+/// frequent result counts, and among those a success or else the first.
+std::optional<ddl_outcome> verdict_of(const std::vector<ddl_outcome>& results, std::size_t voters) {
+  const auto support_of = [&](const ddl_outcome& one) {
+    const auto agrees = [&](const ddl_outcome& other) { return one.agrees_with(other); };
+    const auto half_votes = 2 * static_cast<std::size_t>(std::ranges::count_if(results, agrees));
+    return half_votes + (one.has_failed ? 0 : 1);
+  };
+  const auto best = std::ranges::max_element(results, {}, support_of);
+  if (best == results.end()) return std::nullopt;
+  return support_of(*best) > voters || results.size() == voters ? std::optional(*best) : std::nullopt;
+}
+
+}  // namespace
+
+ddl_outcome outcome_of(const wire::DdlVote& vote) {
+  return {vote.has_failed(), vote.error(), vote.is_partial()};
+}
+
+bool ddl_votes::statement::has_result_of(const uuid& server) const {
+  return std::ranges::any_of(results, [&](const auto& each) { return each.first == server; });
+}
+
+// ---- the log ----
+
+void ddl_votes::start(position_t here, data are) {
+  statements_.clear();
+  settled_.clear();
+  servers_.clear();
+  started_at_ = here;
+  view_at_ = begun_ = 0;
+  is_member_ = is_refuted_ = false;
+  began_with_ = are;
+  if (are == data::unconfirmed) statements_[here].own.emplace().set_kind(wire::DdlVote::RESULT);
+}
+
+void ddl_votes::note_servers(const view& now) {
+  servers_.clear();
+  for (const std::string& name : now.evicted) older_servers_.erase(name);
+  for (const member& one : now.members) {
+    if (one.arbitrator) continue;
+    const server_card card = server_card::of(one);
+    if (card.votes_on_ddl) {
+      servers_[card.server] = one.name;
+      older_servers_.erase(one.name);
+    } else {
+      older_servers_.insert(one.name);
+    }
+  }
+}
+
+void ddl_votes::take_view(const view& now, bool is_own) {
+  is_member_ = is_own;
+  repeat();
+  if (now.start <= view_at_) return;  // it comes again when the quorum is back
+  view_at_ = now.start;
+  note_servers(now);
+  const bool is_formed_anew = now.joined.size() == now.members.size();
+  for (auto& [change, one] : statements_) {
+    if (one.status.is_final) continue;
+    one.voters.emplace();
+    for (const auto& [server, name] : servers_) one.voters->insert(server);
+    if (one.status.decided == decision::open && one.origin && !servers_.contains(*one.origin)) {
+      one.status.decided = one.runs_if_orphaned ? decision::run : decision::skip;
+      one.status.verdict.has_failed = !one.runs_if_orphaned;
+      one.orphaned_at = now.start;
+    }
+    if (is_formed_anew && !one.is_nonblocking) {
+      one.orphaned_at = now.start;
+      one.unheard.emplace();
+    }
+    if (one.unheard) {
+      one.unheard->insert(now.joined.begin(), now.joined.end());
+      std::erase_if(*one.unheard, [&](const std::string& name) {
+        return std::ranges::none_of(servers_, [&](const auto& each) { return each.second == name; });
+      });
+    }
+    settle(change, one);
+  }
+}
+
+void ddl_votes::take_message(position_t at, std::string_view sender, const wire::Message& said) {
+  const wire::DdlVote& vote = said.vote();
+  if (said.has_vote() && vote.kind() == wire::DdlVote::SETTLED) {
+    const bool began_within = vote.change() <= started_at_ && started_at_ < vote.orphaned_at();
+    const bool has_counted_votes = began_with_ == data::unconfirmed && vote.change() == started_at_;
+    is_refuted_ = is_refuted_ || (began_within && !has_counted_votes && began_with_ != data::apart);
+  } else if (said.has_vote()) {
+    hear_vote(vote);
+  }
+  hear_position(sender, said);
+  if (said.has_ddl()) statements_[at] = {server_in(said.server()), said.ddl().runs_if_orphaned()};
+}
+
+void ddl_votes::leave_to_end(position_t change) {
+  const auto found = statements_.find(change);
+  if (found == statements_.end()) return;
+  statement& one = found->second;
+  one.is_nonblocking = true;
+  one.unheard.reset();
+  if (std::exchange(one.status.is_lost, false)) one.status.is_final = false;
+  settle(change, one);
+}
+
+// No server passes a statement before its verdict. One whose data are in doubt says so in its answer.
+void ddl_votes::hear_position(std::string_view sender, const wire::Message& said) {
+  const bool is_transaction = said.flags() != 0 && (said.flags() & abi::rolls_back) == 0;
+  const bool has_sound_data = is_transaction || (said.answers() != 0 && said.stand() != wire::APART);
+  const auto server = std::ranges::find(servers_, sender, [](const auto& each) { return each.second; });
+  for (auto& [change, one] : statements_) {
+    if (one.status.is_final || !one.unheard || server == servers_.end()) continue;
+    const bool is_known = one.origin || one.status.decided != decision::open;
+    if (is_known && has_sound_data && said.seen() >= change && !one.has_result_of(server->first)) {
+      one.status.is_lost = true;
+      conclude(change, one);
+    } else if (said.answers() != 0 || said.vote().change() == change) {
+      one.unheard->erase(server->second);
+      settle(change, one);
+    }
+  }
+}
+
+void ddl_votes::hear_vote(const wire::DdlVote& vote) {
+  const auto found = statements_.find(vote.change());
+  if (found == statements_.end()) return;
+  auto& [change, one] = *found;
+  ddl_status& status = one.status;
+  const uuid server = server_in(vote.server());
+  if (status.decided == decision::open) {
+    status.decided = vote.kind() == wire::DdlVote::SKIP     ? decision::skip
+                     : vote.kind() == wire::DdlVote::CANCEL ? decision::cancel
+                                                            : decision::run;
+    status.verdict = outcome_of(vote);
+    status.replacement = vote.replacement();
+  }
+  if (!one.voters) {
+    one.voters.emplace();
+    for (const std::string& voter : vote.voters()) one.voters->insert(server_in(voter));
+  }
+  if (vote.kind() == wire::DdlVote::RESULT && !one.has_result_of(server)) {
+    one.results.emplace_back(server, outcome_of(vote));
+    if (status.is_final) return name_if_outvoted(change, one, server, outcome_of(vote));
+    status.has_ended_streams = status.has_ended_streams || vote.has_ended_streams();
+  }
+  settle(change, one);
+}
+
+void ddl_votes::settle(position_t change, statement& one) {
+  ddl_status& status = one.status;
+  const bool lacks_answers = one.unheard && !one.unheard->empty();
+  if (status.is_final || status.decided == decision::open || lacks_answers) return;
+  if (status.decided == decision::run && !one.is_nonblocking) {
+    std::vector<ddl_outcome> results;
+    for (const auto& [server, result] : one.results)
+      if (one.voters->contains(server)) results.push_back(result);
+    const std::optional<ddl_outcome> verdict = verdict_of(results, one.voters->size());
+    if (!verdict) return;
+    status.verdict = *verdict;
+  }
+  conclude(change, one);
+}
+
+void ddl_votes::conclude(position_t change, statement& one) {
+  ddl_status& status = one.status;
+  status.is_final = true;
+  status.is_past = !is_member_;
+  const bool has_succeeded = !status.is_lost && status.decided == decision::run && !status.verdict.has_failed;
+  if (!one.origin && !has_succeeded) is_refuted_ = true;
+  for (const auto& [server, result] : one.results) name_if_outvoted(change, one, server, result);
+}
+
+// Else its own log alone would say why it leaves.
+void ddl_votes::name_if_outvoted(position_t change, const statement& one, const uuid& server,
+                                 const ddl_outcome& result) {
+  const bool has_verdict = !one.status.is_lost && one.status.decided == decision::run;
+  const bool is_outvoted = has_verdict && !result.agrees_with(one.status.verdict);
+  if (is_outvoted && server != own_ && servers_.contains(server))
+    common_.say(
+        log_level::info,
+        fmt::format("{} leaves the group, since its data differ from the others': the DDL at position "
+                    "{} has {} there, and {} in the cluster",
+                    servers_.at(server), change, result.text(), one.status.verdict.text()));
+}
+
+// Commits may pass non-blocking DDL before its decision is in the log. One that the sequencer has voided
+// never gets a verdict.
+void ddl_votes::forget(position_t upto) {
+  std::erase_if(statements_, [&](const auto& each) {
+    const auto& [change, one] = each;
+    const bool is_over = one.status.is_final ? !(is_member_ && vote_due(one)) : !one.own;
+    return change <= upto && change != begun_ && is_over;
+  });
+}
+
+// ---- this server's part ----
+
+bool ddl_votes::begin(position_t change) {
+  if (common_.life().is_leaving() && !is_final(change)) return false;
+  begun_ = change;
+  return true;
+}
+
+void ddl_votes::say(position_t change, const wire::DdlVote& vote) {
+  if (const auto found = statements_.find(change); found != statements_.end()) found->second.own = vote;
+}
+
+void ddl_votes::disown(position_t change) {
+  const auto found = statements_.find(change);
+  if (found == statements_.end() || found->second.origin != own_) return;
+  wire::DdlVote& vote = found->second.own.emplace();
+  vote.set_kind(found->second.runs_if_orphaned ? wire::DdlVote::RUN : wire::DdlVote::SKIP);
+  vote.set_has_failed(!found->second.runs_if_orphaned);
+}
+
+void ddl_votes::end(position_t change) {
+  if (begun_ == change) begun_ = 0;
+  const auto found = statements_.find(change);
+  if (found == statements_.end()) return;
+  const statement& one = found->second;
+  if (one.orphaned_at == 0 || !one.status.is_final || one.status.is_past || one.is_nonblocking) return;
+  if (one.status.is_lost) return;
+  wire::DdlVote& vote = settled_.emplace_back();
+  vote.set_change(change);
+  vote.set_kind(wire::DdlVote::SETTLED);
+  vote.set_orphaned_at(one.orphaned_at);
+}
+
+// The origin may want to skip a statement that a view has let run meanwhile. Its result counts then. A result
+// behind the verdict only tells the others why this server leaves. A server that has formed the group alone
+// answers nobody, so it votes also on a statement that it skips.
+std::optional<wire::DdlVote> ddl_votes::vote_due(const statement& one) const {
+  const ddl_status& status = one.status;
+  std::optional<wire::DdlVote> vote;
+  if (status.decided == decision::open && one.origin == own_) {
+    vote = one.own;
+  } else if (status.decided == decision::skip && !status.is_final) {
+    vote.emplace().set_kind(wire::DdlVote::SKIP);
+  } else if (status.decided == decision::run && one.own && !one.is_nonblocking && !one.has_result_of(own_)) {
+    const bool has_run = one.own->kind() == wire::DdlVote::RESULT || one.own->kind() == wire::DdlVote::SKIP;
+    const bool is_news = !status.is_final || !outcome_of(*one.own).agrees_with(status.verdict);
+    if (has_run && is_news) vote.emplace(*one.own).set_kind(wire::DdlVote::RESULT);
+  }
+  return vote && one.sent != vote->kind() ? vote : std::nullopt;
+}
+
+std::optional<wire::DdlVote> ddl_votes::take_owed() {
+  if (!is_member_) return std::nullopt;
+  if (!settled_.empty()) {
+    wire::DdlVote vote = std::move(settled_.back());
+    settled_.pop_back();
+    return vote;
+  }
+  for (auto& [change, one] : statements_) {
+    std::optional<wire::DdlVote> vote = vote_due(one);
+    if (!vote) continue;
+    one.sent = vote->kind();
+    vote->set_change(change);
+    vote->set_server(bytes_of(own_));
+    if (one.status.decided == decision::open)
+      for (const auto& [server, name] : servers_) vote->add_voters(bytes_of(server));
+    return vote;
+  }
+  return std::nullopt;
+}
+
+void ddl_votes::note_unsent(const wire::DdlVote& vote) {
+  if (vote.kind() == wire::DdlVote::SETTLED) settled_.push_back(vote);
+  repeat();
+}
+
+void ddl_votes::repeat() {
+  for (auto& [change, one] : statements_) one.sent.reset();
+}
+
+// ---- questions ----
+
+ddl_status ddl_votes::status_of(position_t change) const {
+  const auto found = statements_.find(change);
+  return found == statements_.end() ? ddl_status() : found->second.status;
+}
+
+bool ddl_votes::is_ready(position_t change) const {
+  const ddl_status status = status_of(change);
+  return status.is_final || (status.decided == decision::run && is_member_ && !common_.life().is_leaving());
+}
+
+// Without any vote it is a statement of an older provider, which has no verdict.
+bool ddl_votes::is_unconfirmed() const {
+  const ddl_status first = status_of(started_at_);
+  return first.decided != decision::open && !first.is_final;
+}
+
+bool ddl_votes::has_open() const {
+  return std::ranges::any_of(
+      statements_, [](const auto& each) { return each.second.origin && !each.second.status.is_final; });
+}
+
+std::vector<std::string> ddl_votes::awaited_for(position_t change) const {
+  std::vector<std::string> names;
+  const auto found = statements_.find(change);
+  if (found == statements_.end()) return names;
+  const statement& one = found->second;
+  for (const auto& [server, name] : servers_)
+    if (one.status.decided == decision::open ? server == one.origin : !one.has_result_of(server))
+      names.push_back(name);
+  return names;
+}
+
+}  // namespace hauberk::wsrep

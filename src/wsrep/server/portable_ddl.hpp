@@ -1,0 +1,54 @@
+// MariaDB sends the text of DDL, and little of its session. This makes a statement mean the same at every
+// server, or finds out that it cannot.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "wsrep/server/abi.hpp"
+#include "wsrep/server/exports.hpp"
+#include "wsrep/server/sql_words.hpp"
+
+namespace hauberk::wsrep {
+
+/// Variables of a session by their names, with their values as SQL.
+using ddl_settings = std::map<std::string, std::string>;
+
+// ---- on the client's thread, before the statement is sent ----
+
+/// For the client: why other servers could get another result, and what to do. Mostly empty.
+[[nodiscard]] std::string why_not_portable(const server_exports& names, const sql_text& statement);
+
+/// It adds a column whose default differs from server to server. That matters if the table has rows.
+[[nodiscard]] bool has_volatile_default(const sql_text& statement);
+
+/// The session's variables on which the statement depends.
+[[nodiscard]] ddl_settings settings_for(const server_exports& names, const sql_text& statement);
+
+/// The events to send. They have the statement's time to the microsecond, and no WAIT or NOWAIT, by which an
+/// applier would give up when it meets a reader. `replaces_table`: CREATE TABLE gets an OR REPLACE.
+[[nodiscard]] std::string portable_events(const server_exports& names, const abi::buffer& events,
+                                          bool replaces_table);
+
+// ---- on an applier's thread ----
+
+/// The events with a SET STATEMENT for those settings that this session has otherwise, and with no limit of
+/// time. Mostly they are unchanged.
+[[nodiscard]] std::string with_settings(const server_exports& names, const abi::buffer& events,
+                                        const ddl_settings& settings);
+
+/// While this lives, the server takes a stored function as safe for its binary log. Its origin has checked
+/// that by its own settings and its client's privileges.
+class trusted_function {
+ public:
+  explicit trusted_function(const server_exports& names);
+  trusted_function(const trusted_function&) = delete;
+  trusted_function& operator=(const trusted_function&) = delete;
+  ~trusted_function();
+
+ private:
+  bool& trusts_;
+  const bool has_trusted_;
+};
+
+}  // namespace hauberk::wsrep
