@@ -155,6 +155,7 @@ void describe(CLI::App& command, doctor_request& doctor) {
       "to those of --peer, as a member would, and stops just before the link is up: the group notices\n"
       "nothing. At a MariaDB server it needs no arguments, and also checks that server's settings and "
       "tables.\n"
+      "It compares the servers' definitions and accounts, and the first and last rows of each table.\n"
       "What is wrong comes first.\n"
       "Ends with 0 if nothing is bad, with 3 if something here is bad, and with 5 if only a peer objects.\n"
       "Example: hauberk doctor --config db1.cnf --peer db2:4567\n");
@@ -168,6 +169,7 @@ void describe(CLI::App& command, doctor_request& doctor) {
       ->type_name("HOST:PORT")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  command.add_flag("--rows", doctor.compares_rows, "compare all rows between the MariaDB servers");
   command.add_flag("--json", doctor.json, "one JSON object per check");
 }
 

@@ -1,6 +1,7 @@
 #include "tool/client/request.hpp"
 
 #include <ctime>
+#include <limits>
 #include <utility>
 #include <variant>
 
@@ -8,18 +9,10 @@
 #include "base/limits.hpp"
 #include "base/options.hpp"
 #include "link/greeting.hpp"
-#include "tool/client/conversation.hpp"
 #include "tool/options.hpp"
 
 namespace hauberk::tool {
 namespace {
-
-/// What the peer said that is no answer.
-error unexpected(const wire::message& got) {
-  if (const auto* refused = std::get_if<mesh::goodbye>(&got))
-    return {errc::refused, "the peer says: " + link::printable(refused->text)};
-  return {errc::refused, "the peer sent a frame out of turn: is it of this version?"};
-}
 
 /// The peer's hello.
 result<mesh::hello> greet(const visitor& who, conversation& with, bool only_looks) {
@@ -110,6 +103,31 @@ result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_req
       return unexpected(*said);
     }
   }
+}
+
+error unexpected(const wire::message& got) {
+  if (const auto* refused = std::get_if<mesh::goodbye>(&got))
+    return {errc::refused, "the peer says: " + link::printable(refused->text)};
+  return {errc::refused, "the peer sent a frame out of turn: is it of this version?"};
+}
+
+result<std::unique_ptr<conversation>> open_stream(asking with, const std::string& member,
+                                                  const std::string& purpose) {
+  with.who.mine.is_stream = true;
+  with.who.mine.purpose = purpose;
+  auto line = caller::dial(with.address, with.who.dial_patience);
+  if (!line) return error(line.error().code, with.address + " cannot be reached: " + line.error().text);
+  auto open = std::make_unique<conversation>(std::move(*line), with.who.security, with.who.mine);
+  const auto hello = greet(with.who, *open, false);
+  if (!hello) return hello.error();
+  if (hello->name != member)
+    return error(errc::refused, link::printable(hello->name) + " answers at its address " + with.address);
+  if (auto done = open->say(mesh::stream_room{std::numeric_limits<std::int64_t>::max()}); !done)
+    return done.error();
+  const auto accepted = open->next_message();
+  if (!accepted) return accepted.error();
+  if (!std::holds_alternative<mesh::stream_room>(*accepted)) return unexpected(*accepted);
+  return open;
 }
 
 std::string assignment(const std::string& key, const std::string& value) {

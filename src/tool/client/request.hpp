@@ -3,11 +3,13 @@
 #pragma once
 
 #include <chrono>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "hauberk/config.hpp"
 #include "tool/client/caller.hpp"
+#include "tool/client/conversation.hpp"
 #include "tool/doctor/visit.hpp"
 #include "wire/node_report.hpp"
 
@@ -45,6 +47,12 @@ struct answer {
 /// The same over a connection that the caller has made.
 [[nodiscard]] result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_request& wish,
                                       std::chrono::milliseconds patience);
+
+/// A stream that the application of that member has accepted. It may send any amount.
+[[nodiscard]] result<std::unique_ptr<conversation>> open_stream(asking with, const std::string& member,
+                                                                const std::string& purpose);
+/// For a message of the peer that is no answer.
+[[nodiscard]] error unexpected(const wire::message& got);
 
 /// `key="value"` as a line, in the grammar of options.
 [[nodiscard]] std::string assignment(const std::string& key, const std::string& value);

@@ -24,6 +24,7 @@
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
+#include "tool/doctor/differences.hpp"
 #include "tool/doctor/disks.hpp"
 #include "tool/doctor/distances.hpp"
 #include "tool/doctor/in_force.hpp"
@@ -366,10 +367,16 @@ void add_findings(const monitor::snapshot& group, const std::string& absent_self
   }
 }
 
+void add_differences(const compared_servers& compared, report& into) {
+  for (const finding& found : compared.findings) into.add(report::of_group, found);
+  for (const std::string& remark : compared.remarks) into.add_remark(remark);
+  if (compared.do_differ) into.note_trouble_of_group("the servers' data differ");
+}
+
 /// Begins at the first member that answers, and whose version tells the state of its group. One that
 /// waits knows no members, so then the configured peers are asked.
 void examine_group(const config::values& node, bool is_running, visitor who,
-                   const engine::group_timing& timing, report& into) {
+                   const engine::group_timing& timing, bool compares_rows, report& into) {
   who.mine.is_visitor = true;
   who.mine.address.clear();
   mesh::visitor_request wish;
@@ -395,8 +402,11 @@ void examine_group(const config::values& node, bool is_running, visitor who,
     };
     if (std::ranges::any_of(said->members, has_segment))
       for (const finding& found : examine_distances(said->members, timing)) into.add(report::of_group, found);
-    return;
+    if (!node.is_server || !is_running || said->members.size() < 2) break;
+    return add_differences(compare_servers({who, address}, *said, compares_rows), into);
   }
+  if (compares_rows)
+    into.add_remark("rows not compared: this is no running member of a MariaDB cluster with others");
 }
 
 void examine_tables_of(const server_findings& server, report& into) {
@@ -448,7 +458,7 @@ int run_doctor(const doctor_request& what) {
     for (const std::string& peer : what.peers)
       for (const finding& one : visit(who, peer)) all.add(peer, one);
     if (what.peers.empty()) ask_configured(values, who, all);
-    examine_group(values, is_running, who, timing, all);
+    examine_group(values, is_running, who, timing, what.compares_rows, all);
   } else {
     for (const std::string& peer : what.peers)
       all.add(peer,

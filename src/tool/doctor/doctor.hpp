@@ -11,6 +11,7 @@ struct doctor_request {
   std::vector<std::string> options;
   std::string config_file;
   std::vector<std::string> peers;  ///< host or host:port of running nodes
+  bool compares_rows = false;      ///< all rows, between MariaDB servers
   bool json = false;
 };
 

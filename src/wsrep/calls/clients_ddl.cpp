@@ -9,7 +9,6 @@
 
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
-#include "wsrep/server/portable_ddl.hpp"
 
 namespace hauberk::wsrep {
 
@@ -48,10 +47,7 @@ abi::status clients::fill(open_statement& statement, std::span<const abi::key> k
   const sql_text text = last_statement(events);
   for (const abi::key& key : keys) one.content.keys.add({key.parts, key.count}, abi::exclusive);
   const bool is_ddl = of_.host.card.votes_on_ddl && !ddl_kind::of(text).changes_rows;
-  if (const std::string why = is_ddl ? why_not_portable(of_.host.names, text) : ""; !why.empty()) {
-    tell_client(of_.host.names, why);
-    return abi::connection_failed;
-  }
+  if (is_ddl && !may_send(of_.host.names, text, keys)) return abi::connection_failed;
   if (const abi::status waited = of_.out.await_open_tables(one); waited != abi::ok) return waited;
   if (is_ddl && !await_turn_to_send(of_)) return abi::connection_failed;
   one.is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);

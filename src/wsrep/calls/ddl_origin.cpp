@@ -1,6 +1,7 @@
 #include "wsrep/calls/ddl_origin.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 
 #include "base/format.hpp"
@@ -39,6 +40,25 @@ std::vector<table_name> names_of(std::span<const abi::key> keys) {
   return names;
 }
 
+/// Or the whole database `mysql`.
+bool is_system_table(const table_name& name) {
+  constexpr auto tables = std::to_array<std::string_view>(
+      {"", "column_stats", "columns_priv", "db", "event", "func", "global_priv", "index_stats", "plugin",
+       "proc", "procs_priv", "proxies_priv", "roles_mapping", "servers", "table_stats", "tables_priv"});
+  return name.database == "mysql" && (std::ranges::count(tables, name.table) != 0 ||
+                                      name.table.starts_with("help_") || name.table.starts_with("time_zone"));
+}
+
+// A dump of the database `mysql` drops each table, creates it, and inserts the rows. Only the DDL would be
+// replicated, and the other servers would have no accounts.
+bool drops_system_table(const server_exports& names, const sql_text& statement, std::span<const abi::key> keys) {
+  constexpr std::uint64_t replicate_aria = 1U << 4U;
+  sql_words words = sql_words::behind_settings(statement);
+  const bool are_rows_replicated = names.mode != nullptr && (*names.mode & replicate_aria) != 0;
+  return !are_rows_replicated && words.take({"DROP"}) && words.is({"TABLE", "TABLES", "DATABASE", "SCHEMA"}) &&
+         std::ranges::any_of(names_of(keys), is_system_table);
+}
+
 bool renames_tables(const sql_text& statement) {
   sql_words words = sql_words::behind_settings(statement);
   return words.take({"RENAME"}) && !words.is({"USER"});
@@ -55,6 +75,17 @@ bool creates_plain_table(const sql_text& statement) {
 void tell_client(const server_exports& names, const std::string& error) {
   constexpr unsigned error_during_commit = 1180;
   names.ddl.raise_error(error_during_commit, error.c_str(), 0);
+}
+
+bool may_send(const server_exports& names, const sql_text& statement, std::span<const abi::key> keys) {
+  const std::string why =
+      drops_system_table(names, statement, keys)
+          ? "The system tables in the database mysql cannot be dropped: their restored rows would not be "
+            "replicated. Make the dump with --ignore-database=mysql --system=users --insert-ignore, or see "
+            "'Restore a dump' in Hauberk's manual"
+          : why_not_portable(names, statement);
+  if (!why.empty()) tell_client(names, why);
+  return why.empty();
 }
 
 // An applier may need the locks of this session's LOCK TABLES.

@@ -171,6 +171,7 @@ void stream_reader::take(event& one) {
   if (const auto* none = std::get_if<filler>(&one)) take(*none);
   if (const auto* mine = std::get_if<outcome>(&one)) take(*mine);
   if (const auto* last = std::get_if<farewell>(&one)) end(*last);
+  if (auto* tool = std::get_if<stream>(&one)) comparisons_.serve(std::move(*tool));
   if (auto* asked = std::get_if<state_request>(&one))
     if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose())))
       copies_.give(std::move(*asked));
@@ -271,6 +272,8 @@ void stream_reader::take_note(const ordered& one, const received_set& got) {
   if (has_parted()) return;
   const bool is_queued = got.said.has_progress() && take_progress(one, got.said.progress());
   if (of_.decide(&views::take_note, one, got.said, of_.applied.passed()) || is_queued) return;
+  if (auto snapshot = comparisons_.take_note(got.said.comparison(), one.at))
+    return push(std::move(*snapshot));
   auto checkpoint = order_.take_checkpoint();
   static_cast<void>(from_.saved(of_.folder.replays_after()));
   if (!checkpoint) return of_.pass(one.at);
@@ -284,6 +287,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   if (is_part(said.flags()))
     of_.keep([&](folder_state& data) { return data.add_part_sender(from_abi(server_of(one, said))); });
   const bool has_passed = judged.what == verdict::passed;
+  if ((said.flags() & abi::isolated) != 0 || said.creates_table()) comparisons_.note_ddl();
   if (one.is_mine && has_passed) note_own_part(said, at);
   if (one.is_mine && (said.flags() & abi::rolls_back) != 0 && !of_.voided.end(said.transaction()))
     return take_nothing(at);

@@ -9,6 +9,7 @@
 
 #include "hauberk/events.hpp"
 #include "wsrep/certify/sequencer.hpp"
+#include "wsrep/node/comparisons.hpp"
 #include "wsrep/node/node.hpp"
 #include "wsrep/node/problem_watch.hpp"
 #include "wsrep/options/live_options.hpp"
@@ -99,6 +100,7 @@ class stream_reader final : private sequence_taker {
   const bool is_chosen_;
   const os::instant began_at_ = os::now();
   sequencer order_;
+  comparisons comparisons_{of_};
   received_set got_;
   std::map<std::string, abi::id, std::less<>> servers_;
   position_t last_message_ = 0;
