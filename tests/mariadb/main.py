@@ -26,6 +26,7 @@ import faults.history_log
 import faults.maintenance
 import faults.own_data
 import faults.positions
+import faults.random_ddl
 import faults.restoring
 import faults.schema_changes
 import faults.settings

@@ -51,11 +51,13 @@ bool is_system_table(const table_name& name) {
 
 // A dump of the database `mysql` drops each table, creates it, and inserts the rows. Only the DDL would be
 // replicated, and the other servers would have no accounts.
-bool drops_system_table(const server_exports& names, const sql_text& statement, std::span<const abi::key> keys) {
+bool drops_system_table(const server_exports& names, const sql_text& statement,
+                        std::span<const abi::key> keys) {
   constexpr std::uint64_t replicate_aria = 1U << 4U;
   sql_words words = sql_words::behind_settings(statement);
   const bool are_rows_replicated = names.mode != nullptr && (*names.mode & replicate_aria) != 0;
-  return !are_rows_replicated && words.take({"DROP"}) && words.is({"TABLE", "TABLES", "DATABASE", "SCHEMA"}) &&
+  return !are_rows_replicated && words.take({"DROP"}) &&
+         words.is({"TABLE", "TABLES", "DATABASE", "SCHEMA"}) &&
          std::ranges::any_of(names_of(keys), is_system_table);
 }
 
@@ -228,6 +230,8 @@ bool ddl_origin::decide(ddl_outcome& outcome) {
   if (!replacement.empty()) outcome = {};
   wire::DdlVote vote = result_vote(outcome, has_ended_streams);
   vote.set_replacement(replacement);
+  if (!has_failed)
+    for (const std::string& grant : grants_to_creator(names_, statement_)) vote.add_grants(grant);
   if (has_effect != true && !has_ended_streams) vote.set_kind(wire::DdlVote::SKIP);
   of_.vote_on_ddl(one_.at, vote);
   return has_effect == false && !has_ended_streams;

@@ -15,8 +15,10 @@ namespace hauberk::wsrep {
 /// The statement of the calling thread's client ends with this error, also if it has succeeded here.
 void tell_client(const server_exports& names, const std::string& error);
 
-/// Before a statement with these keys is sent. False: it would make the servers differ, and its client is told.
-[[nodiscard]] bool may_send(const server_exports& names, const sql_text& statement, std::span<const abi::key> keys);
+/// Before a statement with these keys is sent. False: it would make the servers differ, and its client is
+/// told.
+[[nodiscard]] bool may_send(const server_exports& names, const sql_text& statement,
+                            std::span<const abi::key> keys);
 
 /// All servers wait for the origin from the statement's position on, so it is sent only once this server has
 /// nearly caught up. And only once no other DDL is open, which leaves moments for a backup to begin.

@@ -156,6 +156,7 @@ void ddl_votes::hear_vote(const wire::DdlVote& vote) {
                                                             : decision::run;
     status.verdict = outcome_of(vote);
     status.replacement = vote.replacement();
+    status.grants.assign(vote.grants().begin(), vote.grants().end());
   }
   if (!one.voters) {
     one.voters.emplace();

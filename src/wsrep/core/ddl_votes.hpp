@@ -35,9 +35,10 @@ struct ddl_status {
   bool is_lost = false;
   /// With `run`, the result that counts. With `skip`, the origin's.
   ddl_outcome verdict{};
-  bool has_ended_streams = false;  ///< at some server
-  std::string replacement{};       ///< see `wire::DdlVote`
-  bool is_past = false;            ///< it was final before this server was a member
+  bool has_ended_streams = false;     ///< at some server
+  std::string replacement{};          ///< see `wire::DdlVote`
+  std::vector<std::string> grants{};  ///< likewise
+  bool is_past = false;               ///< it was final before this server was a member
 };
 
 class ddl_votes {

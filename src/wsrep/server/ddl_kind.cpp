@@ -40,6 +40,13 @@ bool is_single_drop(sql_words words) {
   return drops == 1 && words.is_at_end();
 }
 
+table_name take_qualified_name(sql_words& words, const sql_text& statement) {
+  table_name name{std::string(statement.database), words.take_identifier()};
+  if (!name.table.empty() && words.take({"."}))
+    name.database = std::exchange(name.table, words.take_identifier());
+  return name;
+}
+
 /// Stops at the word that says what kind of object is meant. A DEFINER before it may have any name.
 void seek_object(sql_words& words) {
   while (!words.is_at_end() &&
@@ -87,8 +94,7 @@ std::optional<table_name> altered_table(const sql_text& statement) {
   const auto mentions = [&](std::string_view part) { return statement.text.find(part) != std::string::npos; };
   if (!take_up_to_table(words) || mentions("/*!") || mentions("/*M!") || words.has({"TABLESPACE"}))
     return std::nullopt;
-  table_name made{std::string(statement.database), words.take_identifier()};
-  if (words.take({"."})) made.database = std::exchange(made.table, words.take_identifier());
+  const table_name made = take_qualified_name(words, statement);
   const bool is_named = !made.database.empty() && !made.table.empty();
   return is_named && is_ascii(made.database + made.table) ? std::optional(made) : std::nullopt;
 }
@@ -108,9 +114,8 @@ std::optional<std::set<table_name>> possible_tables(const sql_text& statement) {
   constexpr std::size_t names_max = 2000;
   std::set<table_name> names;
   for (sql_words words(statement); !words.is_at_end();) {
-    table_name name{std::string(statement.database), words.take_identifier()};
+    table_name name = take_qualified_name(words, statement);
     if (name.table.empty()) continue;
-    if (words.take({"."})) name.database = std::exchange(name.table, words.take_identifier());
     const bool has_own_database = name.database != statement.database;
     if (!is_ascii(name.table) || (has_own_database && !is_ascii(name.database))) return std::nullopt;
     if (!name.database.empty()) names.insert(std::move(name));
@@ -126,6 +131,16 @@ std::string drop_of_replaced(const sql_text& statement) {
   const std::string_view object = words.as_written();
   if (!words.take({"TABLE", "SEQUENCE", "FUNCTION", "PROCEDURE", "EVENT"})) return {};
   return fmt::format("DROP {} IF EXISTS {}", object, words.take_name());
+}
+
+std::optional<table_name> created_routine(const sql_text& statement) {
+  sql_words words = sql_words::behind_settings(statement);
+  if (!words.take({"CREATE"})) return std::nullopt;
+  seek_object(words);
+  if (!words.take({"FUNCTION", "PROCEDURE", "PACKAGE"})) return std::nullopt;
+  while (words.take({"BODY", "IF", "NOT", "EXISTS"})) {
+  }
+  return take_qualified_name(words, statement);
 }
 
 std::string_view far_reaching_clause(const sql_text& statement) {

@@ -59,6 +59,9 @@ struct table_name {
 /// For CREATE OR REPLACE, a statement that drops only what that would replace. Otherwise empty.
 [[nodiscard]] std::string drop_of_replaced(const sql_text& statement);
 
+/// The function, procedure or package that it creates.
+[[nodiscard]] std::optional<table_name> created_routine(const sql_text& statement);
+
 enum class table_locks : std::uint8_t { none, to_write, some_to_read };
 /// Those that it asks for, if it is a LOCK TABLES.
 [[nodiscard]] table_locks table_locks_of(std::string_view statement);

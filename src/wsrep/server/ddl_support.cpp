@@ -33,6 +33,14 @@ std::optional<std::vector<std::string>> values_of(const server_exports& names, c
   return is_answered ? std::optional(std::move(values)) : std::nullopt;
 }
 
+bool run_locally(const server_exports& names, const std::string& statement) {
+  bool has_succeeded = false;
+  {
+    const os::thread running([&] { has_succeeded = local_session(names.replication).run(statement); });
+  }
+  return has_succeeded;
+}
+
 bool is_release_for_passing(std::string_view version) {
   constexpr auto first_releases = std::to_array<std::pair<std::string_view, int>>(
       {{"10.11.", 19}, {"11.4.", 13}, {"11.8.", 9}, {"12.3.", 3}});

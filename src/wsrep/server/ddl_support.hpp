@@ -25,6 +25,9 @@ namespace hauberk::wsrep {
 /// It has a `max_statement_time`.
 [[nodiscard]] bool has_time_limit(const server_exports& names);
 
+/// At this server alone, in another session than the calling thread's.
+[[nodiscard]] bool run_locally(const server_exports& names, const std::string& statement);
+
 // These ask the server by SQL, and return nothing if that fails.
 
 /// All values of all rows. NULL is an empty one.

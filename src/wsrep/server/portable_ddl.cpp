@@ -10,6 +10,7 @@
 #include "base/format.hpp"
 #include "wsrep/server/binlog_events.hpp"
 #include "wsrep/server/ddl_kind.hpp"
+#include "wsrep/server/ddl_support.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -208,6 +209,27 @@ std::string portable_events(const server_exports& names, const abi::buffer& even
   constexpr long long per_second = 1'000'000;
   const long long microseconds = std::llround(*static_cast<const double*>(now) * per_second) % per_second;
   return with_statement(events, text, static_cast<std::uint32_t>(microseconds));
+}
+
+std::vector<std::string> grants_to_creator(const server_exports& names, const sql_text& statement) {
+  constexpr std::uint64_t execute = 1U << 18U, alter_routine = 1U << 24U;
+  const std::optional<table_name> routine = created_routine(statement);
+  const auto lacks = [&](std::uint64_t one) {
+    return names.ddl.lacks_privilege(names.own_session(), one, true);
+  };
+  if (!routine || !(lacks(execute) || lacks(alter_routine))) return {};
+  const auto as_text = [](std::string_view text) {
+    return "_utf8mb3 x'" +
+           base::join(text, "", [](unsigned char one) { return fmt::format("{:02x}", one); }) + "'";
+  };
+  const std::string query = fmt::format(
+      "SET STATEMENT lock_wait_timeout=5 FOR SELECT CONCAT('GRANT EXECUTE, ALTER ROUTINE ON ', routine_type, "
+      "' `', "
+      "REPLACE(db, '`', '``'), '`.`', REPLACE(routine_name, '`', '``'), '` TO ', QUOTE(user), '@', "
+      "QUOTE(host)) "
+      "FROM mysql.procs_priv WHERE db = {} AND routine_name = {} AND proc_priv & 3 = 3",
+      as_text(routine->database), as_text(routine->table));
+  return values_of(names, query).value_or(std::vector<std::string>());
 }
 
 // Of two SET STATEMENT only the inner one counts, and in one list the last value.

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 #include "wsrep/server/abi.hpp"
 #include "wsrep/server/exports.hpp"
@@ -29,6 +30,13 @@ using ddl_settings = std::map<std::string, std::string>;
 /// applier would give up when it meets a reader. `replaces_table`: CREATE TABLE gets an OR REPLACE.
 [[nodiscard]] std::string portable_events(const server_exports& names, const abi::buffer& events,
                                           bool replaces_table);
+
+// ---- on the client's thread, after it has succeeded ----
+
+/// MariaDB lets the creator of a routine run and alter it, but only at the origin. These statements do that
+/// at the others. Mostly there are none.
+[[nodiscard]] std::vector<std::string> grants_to_creator(const server_exports& names,
+                                                         const sql_text& statement);
 
 // ---- on an applier's thread ----
 

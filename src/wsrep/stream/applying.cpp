@@ -9,6 +9,7 @@
 #include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/server/binlog_events.hpp"
+#include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/portable_ddl.hpp"
 #include "wsrep/server/shutdown.hpp"
 
@@ -91,13 +92,23 @@ bool is_to_skip(const ddl_status& plan) {
   return plan.decided == ddl_status::decision::skip || (has_failed_without_effect && !plan.has_ended_streams);
 }
 
+// A backup may have its lock already, and wait for this applier.
+void grant_to_creator(const node& at, const std::vector<std::string>& grants) {
+  for (const std::string& grant : grants)
+    if (!run_locally(at.host.names, "SET STATEMENT lock_wait_timeout=2 FOR " + grant))
+      at.host.log(log_level::warning, "the creator of a routine lacks privileges here. Run this: " + grant);
+}
+
 /// Of a statement that this server has run, or skipped. False: it has failed, and differs or may differ.
 bool follows_verdict(node& at, position_t change, const std::optional<ddl_outcome>& own) {
   const bool may_have_streams = !at.folder.with(&folder_state::servers_with_parts).empty();
   if (own) at.vote_on_ddl(change, result_vote(*own, may_have_streams && at.ddl.may_have_ended_streams()));
   const std::optional<ddl_status> end = await_verdict(at, change);
   if (!end) return false;
-  if (!own || own->agrees_with(end->verdict)) return true;
+  if (!own || own->agrees_with(end->verdict)) {
+    if (own && !own->has_failed) grant_to_creator(at, end->grants);
+    return true;
+  }
   // Later a client's thread could write a position into the tables at any moment.
   leave_for_outcome(at, change, *own, end->is_past && own->has_failed && !own->is_partial);
   return false;
