@@ -16,6 +16,7 @@ import faults.change_over
 import faults.conflicts
 import faults.cut_off
 import faults.ddl_ends
+import faults.ddl_sessions
 import faults.donors
 import faults.encrypted_tables
 import faults.exports

@@ -75,6 +75,20 @@ class Endings : public testing::Test {
   std::vector<std::function<void(position_t, endings&)>> log_;
 };
 
+TEST_F(Endings, DdlCountsUnlessItWasSkippedOrHasFailedAtMostServers) {
+  constexpr std::uint64_t run = 0, skipped = 1, result = 3;
+  const auto send_ddl = [this] { raw('a', head(20) + number(3, change) + bytes(31, "")); };
+  const auto vote = [this](position_t ddl, std::uint64_t kind, bool has_failed = false) {
+    raw('b', head(0) + bytes(32, number(1, ddl) + number(2, kind) + number(6, has_failed ? 1 : 0)));
+  };
+  for (int count = 0; count < 4; ++count) send_ddl();
+  vote(2, skipped, true);
+  vote(3, run);
+  for (const bool has_failed : {false, true, true}) vote(4, result, has_failed);
+  tell(0);
+  EXPECT_EQ(shown().substr(1, 4), "-+-?");
+}
+
 TEST_F(Endings, PartsShareTheEndOfTheirTransactionInAnySpan) {
   for (const std::uint64_t flags : {first_part, part}) {
     send('a', flags);

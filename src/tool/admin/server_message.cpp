@@ -71,6 +71,14 @@ void take_field(const field& one, server_message& into) {
       constexpr std::uint64_t end_stage = 3;
       if (inner.tag == 2) into.ends_change = inner.number == end_stage;
     });
+  if (one.tag == 31) into.needs_votes = true;
+  if (one.tag == 32)
+    each_field(one.bytes, [&vote = into.vote.emplace()](const field& inner) {
+      if (inner.tag == 1) vote.change = inner.number;
+      if (inner.tag == 2) vote.is = inner.number;
+      if (inner.tag == 6) vote.has_failed = inner.number != 0;
+      if (inner.tag == 8) vote.is_partial = inner.number != 0;
+    });
   if (one.tag == 21)
     each_field(one.bytes, [&](const field& inner) {
       if (inner.tag == 1) into.skips_from = std::max<position_t>(inner.number, 1);

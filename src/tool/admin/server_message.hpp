@@ -31,6 +31,15 @@ struct server_message {
   bool creates_table = false;
   bool ends_change = false;  ///< it is the END of non-blocking DDL
 
+  bool needs_votes = false;  ///< it is DDL that its origin runs first
+  struct ddl_vote {
+    enum kind : std::uint8_t { run, skip, cancel, result, settled };
+    position_t change = 0;
+    std::uint64_t is = run;
+    bool has_failed = false, is_partial = false;
+  };
+  std::optional<ddl_vote> vote;
+
   /// Nothing if it is a program's message.
   [[nodiscard]] static std::optional<server_message> of(std::span<const std::byte> payload);
   /// It is no part of a streamed transaction.

@@ -18,6 +18,7 @@ void verdicts::take(position_t at, const base::seat_id& sender, const server_mes
     skip(at, said);
     horizon_ = at;
   }
+  if (said.vote) count(*said.vote);
   if (said.is_note()) return;
   const bool is_change = (said.flags & server_message::isolated) != 0;
   const bool is_tested = !is_change && (said.flags & server_message::rolls_back) == 0;
@@ -29,7 +30,8 @@ void verdicts::take(position_t at, const base::seat_id& sender, const server_mes
                     .flags = said.flags,
                     .name = {std::string(said.server), said.transaction},
                     .is = !is_tested || (is_young && has_met_none) ? verdict::passed : verdict::unknown,
-                    .may_be_resent = !is_young});
+                    .may_be_resent = !is_young,
+                    .decision = said.needs_votes ? std::optional(verdict::unknown) : std::nullopt});
   note_touch(at, by);
   paths_ += said.paths;
   if (paths_ < young_paths) return;
@@ -56,6 +58,20 @@ void verdicts::hear(const server_message& said) {
       set->is = std::ranges::binary_search(said.refused, set->at) ? verdict::refused : verdict::passed;
 }
 
+// If its origin is gone before it has decided, the first vote of another server tells what they did.
+void verdicts::count(const server_message::ddl_vote& vote) {
+  using ddl_vote = server_message::ddl_vote;
+  const auto found =
+      std::ranges::lower_bound(waiting_, vote.change, {}, &std::pair<position_t, entry>::first);
+  auto* const ddl = found == waiting_.end() ? nullptr : std::get_if<write_set>(&found->second);
+  if (ddl == nullptr || ddl->at != vote.change) return;
+  if (ddl->decision == verdict::unknown)
+    ddl->decision =
+        vote.is == ddl_vote::run || vote.is == ddl_vote::result ? verdict::passed : verdict::refused;
+  if (vote.is == ddl_vote::result)
+    ddl->successes_over_failures += vote.has_failed && !vote.is_partial ? -1 : 1;
+}
+
 // It counts unless a server was admitted behind the view that it names. It also voids earlier skips.
 void verdicts::skip(position_t at, const server_message& said) {
   if (admitting_view_ && admitting_view_ != said.skip_view) return;
@@ -75,6 +91,7 @@ std::optional<verdicts::entry> verdicts::next(bool is_at_end) {
   entry oldest = std::move(waiting_.front().second);
   waiting_.pop_front();
   if (auto* const set = std::get_if<write_set>(&oldest)) {
+    if (set->decision) set->is = set->successes_over_failures < 0 ? verdict::refused : *set->decision;
     if (set->may_be_void && set->is == verdict::passed) set->is = verdict::unknown;
     if (set->voided_by != 0) set->is = verdict::refused;
   }

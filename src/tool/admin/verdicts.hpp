@@ -26,6 +26,9 @@ class verdicts {
     bool may_be_resent = false;  ///< if refused: perhaps it was only too old
     position_t voided_by = 0;    ///< the position of a skip
     bool may_be_void = false;    ///< by one of which the file does not show whether it counts
+    /// Of DDL that its origin runs first: whether the others were to run it, and how they fared.
+    std::optional<verdict> decision{};
+    int successes_over_failures = 0;
   };
   struct membership {
     std::vector<std::string> cards;
@@ -48,6 +51,7 @@ class verdicts {
   using source = std::pair<base::seat_id, std::uint64_t>;  // whose locks keep its write sets apart
 
   void hear(const server_message& said);
+  void count(const server_message::ddl_vote& vote);
   void skip(position_t at, const server_message& said);
   void note_touch(position_t at, const source& by);
 

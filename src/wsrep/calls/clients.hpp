@@ -65,7 +65,7 @@ class clients {
 
   // clients_ddl.cpp
   struct open_statement {
-    std::shared_ptr<transaction> one;
+    std::shared_ptr<transaction> change;
     std::unique_ptr<nonblocking_ddl> beside{};  ///< null for plain DDL
     std::unique_ptr<ddl_origin> origin{};       ///< null if all servers run it at once
     std::unique_ptr<ddl_turn> turn{};
@@ -77,11 +77,11 @@ class clients {
   [[nodiscard]] bool take_turn(open_statement& statement);
   [[nodiscard]] bool begin_change(open_statement& statement);
   /// Passes the position of a statement that its origin has refused.
-  void cancel(transaction& one);
+  void cancel(transaction& change);
   /// False: this server has failed, and differs or may differ.
-  [[nodiscard]] bool follows_verdict(const transaction& one, const ddl_outcome& own, bool is_void);
+  [[nodiscard]] bool follows_verdict(const transaction& change, const ddl_outcome& own, bool is_void);
   /// Of DDL that no commit has passed.
-  void end_turn(transaction& one, bool is_applied);
+  void end_turn(transaction& change, bool is_applied);
   /// Until the END of that non-blocking DDL is applied here. False: it will not be.
   [[nodiscard]] bool await_end(position_t change);
   /// To the client of a statement whose result here is not known to be the cluster's.

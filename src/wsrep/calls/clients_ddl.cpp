@@ -16,19 +16,19 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
                                  std::span<const abi::buffer> data, std::uint32_t flags, abi::meta& about) {
   about.at = nowhere;
   open_statement statement{std::make_shared<transaction>(about.from.transaction)};
-  transaction& one = *statement.one;
-  if (!is_new(one)) return abi::connection_failed;
-  one.client = client;
-  one.flags = flags | abi::isolated;
+  transaction& change = *statement.change;
+  if (!is_new(change)) return abi::connection_failed;
+  change.client = client;
+  change.flags = flags | abi::isolated;
   if (const abi::status filled = fill(statement, keys, data); filled != abi::ok) return filled;
   {
     const schema_hold::announcement announced(of_.schema);
-    if (const abi::status sent = order(statement.one, false); sent != abi::ok) return sent;
-    if (one.end != fate::passed && one.end != fate::lost) return abi::connection_failed;
+    if (const abi::status sent = order(statement.change, false); sent != abi::ok) return sent;
+    if (change.end != fate::passed && change.end != fate::lost) return abi::connection_failed;
     if (!take_turn(statement)) return abi::connection_failed;
   }
-  describe(one, about);
-  of_.ddl.begin_for_client(one.at, one.content.data(), one.is_compared);
+  describe(change, about);
+  of_.ddl.begin_for_client(change.at, change.content.data(), change.is_compared);
   if (statement.beside || statement.origin) of_.ddl.keep_outcome(statement.origin != nullptr);
   if (statement.origin) statement.origin->start_timer();
   const std::lock_guard hold(mutex_);
@@ -40,37 +40,38 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
 // What it finds out about its tables must not be overtaken by DDL that is open now.
 abi::status clients::fill(open_statement& statement, std::span<const abi::key> keys,
                           std::span<const abi::buffer> data) {
-  transaction& one = *statement.one;
+  transaction& change = *statement.change;
   std::string bytes;
   for (const abi::buffer& part : data) bytes.append(static_cast<const char*>(part.bytes), part.size);
   const abi::buffer events{bytes.data(), bytes.size()};
   const sql_text text = last_statement(events);
-  for (const abi::key& key : keys) one.content.keys.add({key.parts, key.count}, abi::exclusive);
+  for (const abi::key& key : keys) change.content.keys.add({key.parts, key.count}, abi::exclusive);
   const bool is_ddl = of_.host.card.votes_on_ddl && !ddl_kind::of(text).changes_rows;
   if (is_ddl && !may_send(of_.host.names, text, keys)) return abi::connection_failed;
-  if (const abi::status waited = of_.out.await_open_tables(one); waited != abi::ok) return waited;
+  if (const abi::status waited = of_.out.await_open_tables(change); waited != abi::ok) return waited;
   if (is_ddl && !await_turn_to_send(of_)) return abi::connection_failed;
-  one.is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
+  change.is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
   if (is_ddl && of_.ask(&ddl_votes::is_known_to_all)) {
-    statement.origin = std::make_unique<ddl_origin>(of_, one, keys, events);
-    one.ddl = statement.origin->terms();
+    statement.origin = std::make_unique<ddl_origin>(of_, change, keys, events);
+    change.ddl = statement.origin->terms();
   } else {
-    one.content.add(events.bytes, events.size);
+    change.content.add(events.bytes, events.size);
   }
-  const bool may_be_skipped = one.ddl && !one.ddl->runs_if_orphaned();
-  seal(one, may_be_skipped ? std::nullopt : choose_nonblocking(of_, ddl_option_, one));
+  const bool may_be_skipped = change.ddl && !change.ddl->runs_if_orphaned();
+  seal(change, may_be_skipped ? std::nullopt : choose_nonblocking(of_, ddl_option_, change));
   return abi::ok;
 }
 
 bool clients::take_turn(open_statement& statement) {
-  transaction& one = *statement.one;
-  const bool is_in_turn = one.end == fate::passed && of_.applied.wait(one.at - 1) == gate::end::passed &&
-                          (!one.needs_statement || await_statement(of_, one.at));
-  const bool needs_verdict = statement.origin && !one.nonblocking;
-  if (is_in_turn && (!needs_verdict || of_.decide(&ddl_votes::begin, one.at))) {
-    statement.turn = std::make_unique<ddl_turn>(of_, one.at, needs_verdict);
+  transaction& change = *statement.change;
+  const bool is_in_turn = change.end == fate::passed &&
+                          of_.applied.wait(change.at - 1) == gate::end::passed &&
+                          (!change.needs_statement || await_statement(of_, change.at));
+  const bool needs_verdict = statement.origin && !change.nonblocking;
+  if (is_in_turn && (!needs_verdict || of_.decide(&ddl_votes::begin, change.at))) {
+    statement.turn = std::make_unique<ddl_turn>(of_, change.at, needs_verdict);
     if (statement.origin && !statement.origin->may_run()) {
-      cancel(one);
+      cancel(change);
       return false;
     }
     if (begin_change(statement)) return true;
@@ -78,31 +79,31 @@ bool clients::take_turn(open_statement& statement) {
     of_.decide(&failures::stop_early, "this server stops before a client's change of the schema has begun");
   }
   statement.turn.reset();
-  if (one.end == fate::passed) of_.lose(one.at);
+  if (change.end == fate::passed) of_.lose(change.at);
   if (!await_closing()) os::end_with(EXIT_FAILURE);  // no answer to this call makes the server end
   return false;
 }
 
 bool clients::begin_change(open_statement& statement) {
-  transaction& one = *statement.one;
-  const bool may_be_skipped = one.ddl && !one.ddl->runs_if_orphaned();
-  if (!one.nonblocking)
-    return of_.begin_change(one.at, one.content.data(), one.source.has_value(), may_be_skipped);
-  one.nonblocking->may_meet_parts = one.is_ended_by_applier;
+  transaction& change = *statement.change;
+  const bool may_be_skipped = change.ddl && !change.ddl->runs_if_orphaned();
+  if (!change.nonblocking)
+    return of_.begin_change(change.at, change.content.data(), change.source.has_value(), may_be_skipped);
+  change.nonblocking->may_meet_parts = change.is_ended_by_applier;
   statement.beside = std::make_unique<nonblocking_ddl>(of_, false);
-  return statement.beside->begin(one.at, one.content.data(), *one.nonblocking);
+  return statement.beside->begin(change.at, change.content.data(), *change.nonblocking);
 }
 
 // A view may have made the others skip it first, and they take a GTID then.
-void clients::cancel(transaction& one) {
-  const std::optional<ddl_status> end = await_verdict(of_, one.at);
+void clients::cancel(transaction& change) {
+  const std::optional<ddl_status> end = await_verdict(of_, change.at);
   const bool is_cancelled = end && end->decided == ddl_status::decision::cancel;
   if (end && !is_cancelled)
     of_.decide(&failures::fail_and_restart,
                "this server was out of the cluster while it refused a client's DDL. It ends, and catches up "
                "at its next start");
-  one.released.put(false);
-  is_cancelled ? of_.pass(one.at) : of_.lose(one.at);
+  change.released.put(false);
+  is_cancelled ? of_.pass(change.at) : of_.lose(change.at);
 }
 
 abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
@@ -113,27 +114,27 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
     if (!found.empty()) statement = std::move(found.mapped());
     of_.counted.open_changes = alone_.size();
   }
-  const auto& [one, beside, origin, turn] = statement;
-  if (!one) return abi::ok;
-  bool is_applied = of_.is_shared(one->at, error);
+  const auto& [change, beside, origin, turn] = statement;
+  if (!change) return abi::ok;
+  bool is_applied = of_.is_shared(change->at, error);
   std::optional<ddl_outcome> outcome = of_.ddl.end();
   const bool is_told_of_success = outcome && outcome->error == 0;
   if (beside) beside->end_escort();
   const bool is_void = origin && origin->decide(*outcome);
-  if (origin && !beside) is_applied = follows_verdict(*one, *outcome, is_void);
+  if (origin && !beside) is_applied = follows_verdict(*change, *outcome, is_void);
   if (beside) beside->end(outcome);
-  if (!beside || !beside->has_passed()) end_turn(*one, is_applied);
-  const bool is_confirmed = beside ? await_end(one->at) : is_applied;
+  if (!beside || !beside->has_passed()) end_turn(*change, is_applied);
+  const bool is_confirmed = beside ? await_end(change->at) : is_applied;
   if (!is_confirmed && (beside || origin)) tell_of_doubt(is_told_of_success);
   return abi::ok;  // the statement is over. If this server is out of the group, it has said why
 }
 
-bool clients::follows_verdict(const transaction& one, const ddl_outcome& own, bool is_void) {
-  const std::optional<ddl_status> end = await_verdict(of_, one.at);
+bool clients::follows_verdict(const transaction& change, const ddl_outcome& own, bool is_void) {
+  const std::optional<ddl_status> end = await_verdict(of_, change.at);
   if (!end) return false;
   const bool is_skipped = end->decided == ddl_status::decision::skip;
   if (is_skipped ? is_void : own.agrees_with(end->verdict)) return true;
-  leave_for_outcome(of_, one.at, own);
+  leave_for_outcome(of_, change.at, own);
   return false;
 }
 
@@ -160,17 +161,17 @@ bool clients::await_end(position_t change) {
   return of_.out.changes.is_closed(change);
 }
 
-void clients::end_turn(transaction& one, bool is_applied) {
-  if (is_applied && one.source) of_.folder.doubt_for_a_while();  // its replica notes the position next
-  if (is_applied && one.is_ended_by_applier) {
+void clients::end_turn(transaction& change, bool is_applied) {
+  if (is_applied && change.source) of_.folder.doubt_for_a_while();  // its replica notes the position next
+  if (is_applied && change.is_ended_by_applier) {
     of_.rest();
     of_.schema.end_change();  // a copy that waits for this may stand before that applier's task
-    one.released.put(true);
-    of_.applied.wait(one.at);
+    change.released.put(true);
+    of_.applied.wait(change.at);
   } else if (of_.end_change(is_applied)) {
-    of_.pass(one.at);
+    of_.pass(change.at);
   } else {
-    return of_.lose(one.at);
+    return of_.lose(change.at);
   }
   of_.pay_ballots();  // others may have told already that it failed there
 }

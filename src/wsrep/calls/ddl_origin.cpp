@@ -91,28 +91,29 @@ bool may_send(const server_exports& names, const sql_text& statement, std::span<
 }
 
 // An applier may need the locks of this session's LOCK TABLES.
-bool await_turn_to_send(node& of) {
-  if (has_table_locks(of.host.names)) return true;
+bool await_turn_to_send(node& shell) {
+  if (has_table_locks(shell.host.names)) return true;
   const auto may_wait = [&] {
-    const server_life life = of.life();
+    const server_life life = shell.life();
     return life.counts_on_quorum() && !life.is_leaving() && !life.has_failed() &&
-           !is_statement_killed(of.host.names);
+           !is_statement_killed(shell.host.names);
   };
-  of.queue.hurry();
+  shell.queue.hurry();
   for (gate::end end = gate::end::timed_out; end != gate::end::passed;) {
-    const auto group = of.out.to();
+    const auto group = shell.out.to();
     if (!group || end == gate::end::lost || !may_wait()) return false;
-    end = of.applied.wait(group->metrics().committed, nullptr, os::now() + head_start);
+    end = shell.applied.wait(group->metrics().committed, nullptr, os::now() + head_start);
   }
-  of.decide(&ddl_votes::forget, of.applied.passed());
-  while (!of.await_ddl([](const ddl_votes& votes) { return !votes.has_open(); }, os::now() + head_start))
+  shell.decide(&ddl_votes::forget, shell.applied.passed());
+  while (!shell.await_ddl([](const ddl_votes& votes) { return !votes.has_open(); }, os::now() + head_start))
     if (!may_wait()) return false;
   return true;
 }
 
 // The thread of a replica takes CREATE TABLE for CREATE OR REPLACE TABLE, and appliers do not.
-ddl_origin::ddl_origin(node& of, transaction& one, std::span<const abi::key> keys, const abi::buffer& events)
-    : of_(of), names_(of.host.names), one_(one), keys_(names_of(keys)) {
+ddl_origin::ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> keys,
+                       const abi::buffer& events)
+    : node_(shell), names_(shell.host.names), ddl_(ddl), keys_(names_of(keys)) {
   const bool replaces_table = names_.replication.is_replica(names_.own_session()) &&
                               creates_plain_table(last_statement(events)) && !keys_.empty() &&
                               has_table(keys_.front());
@@ -120,12 +121,12 @@ ddl_origin::ddl_origin(node& of, transaction& one, std::span<const abi::key> key
   statement_ = last_statement({events_.data(), events_.size()});
   kind_ = ddl_kind::of(statement_);
   const auto has_local_rows = [&](const table_name& name) {
-    return !name.table.empty() && has_unreplicated_rows(of_.folder.files_of_tables.definition_path(name));
+    return !name.table.empty() && has_unreplicated_rows(node_.folder.files_of_tables.definition_path(name));
   };
   const bool depends_on_local_rows =
       may_rebuild_table(statement_) && std::ranges::any_of(keys_, has_local_rows);
-  one.is_compared = one.is_compared && !depends_on_local_rows;
-  one.content.add(events_.data(), events_.size());
+  ddl.is_compared = ddl.is_compared && !depends_on_local_rows;
+  ddl.content.add(events_.data(), events_.size());
   terms_.set_runs_if_orphaned(may_take_long(statement_) && !depends_on_local_rows && !names_only_logs() &&
                               !has_volatile_default(statement_));
   const ddl_settings settings = settings_for(names_, statement_);
@@ -133,7 +134,7 @@ ddl_origin::ddl_origin(node& of, transaction& one, std::span<const abi::key> key
 }
 
 bool ddl_origin::has_table(const table_name& name) const {
-  return !os::is_missing(of_.folder.files_of_tables.definition_path(name));
+  return !os::is_missing(node_.folder.files_of_tables.definition_path(name));
 }
 
 bool ddl_origin::names_only_logs() const {
@@ -149,7 +150,7 @@ bool ddl_origin::may_run() {
   if (why.empty()) return true;
   wire::DdlVote vote;
   vote.set_kind(wire::DdlVote::CANCEL);
-  of_.vote_on_ddl(one_.at, vote);
+  node_.vote_on_ddl(ddl_.at, vote);
   tell_client(names_, why);
   return false;
 }
@@ -165,7 +166,7 @@ std::string ddl_origin::why_refused() {
              "without this default, fill it with UPDATE, and then set the default";
   }
   may_meet_streams_ =
-      !of_.folder.with(&folder_state::servers_with_parts).empty() && has_fragments(names_).value_or(true);
+      !node_.folder.with(&folder_state::servers_with_parts).empty() && has_fragments(names_).value_or(true);
   if (kind_.is_atomic && !renames_tables(statement_)) return {};
   before_ = fingerprint();
   return before_ ? ""
@@ -175,7 +176,7 @@ std::string ddl_origin::why_refused() {
 
 std::optional<std::string> ddl_origin::fingerprint() const {
   const ddl_subject subject = subject_of(statement_);
-  const table_files& files = of_.folder.files_of_tables;
+  const table_files& files = node_.folder.files_of_tables;
   const bool names_tables = std::ranges::any_of(keys_, [](const auto& name) { return !name.table.empty(); });
   if (!names_tables && subject != ddl_subject::view && subject != ddl_subject::database) {
     const auto values =
@@ -185,7 +186,8 @@ std::optional<std::string> ddl_origin::fingerprint() const {
   std::vector<table_name> objects = keys_;
   if (subject == ddl_subject::view) {  // its key names only the database mysql
     const auto views = possible_tables(statement_);
-    if (!views) return std::to_string(os::files_below(of_.folder.tables_folder(), definition_ending).size());
+    if (!views)
+      return std::to_string(os::files_below(node_.folder.tables_folder(), definition_ending).size());
     objects.assign(views->begin(), views->end());
   }
   return base::join(objects, ";", [&](const table_name& name) {
@@ -200,7 +202,7 @@ std::optional<std::string> ddl_origin::fingerprint() const {
 void ddl_origin::start_timer() {
   if (!terms_.runs_if_orphaned() || has_time_limit(names_) || has_table_locks(names_)) return;
   timer_.emplace([this] {
-    if (!has_ended_.take(os::now() + head_start)) of_.vote_on_ddl(one_.at, wire::DdlVote());
+    if (!has_ended_.take(os::now() + head_start)) node_.vote_on_ddl(ddl_.at, wire::DdlVote());
   });
 }
 
@@ -225,7 +227,7 @@ bool ddl_origin::decide(ddl_outcome& outcome) {
   end_timer();
   const bool has_failed = outcome.error != 0;
   const std::optional<bool> has_effect = has_had_effect(has_failed);
-  const bool has_ended_streams = may_meet_streams_ && of_.ddl.may_have_ended_streams();
+  const bool has_ended_streams = may_meet_streams_ && node_.ddl.may_have_ended_streams();
   const std::string replacement = has_failed && has_effect == true ? drop_of_replaced(statement_) : "";
   if (!replacement.empty()) outcome = {};
   wire::DdlVote vote = result_vote(outcome, has_ended_streams);
@@ -233,7 +235,7 @@ bool ddl_origin::decide(ddl_outcome& outcome) {
   if (!has_failed)
     for (const std::string& grant : grants_to_creator(names_, statement_)) vote.add_grants(grant);
   if (has_effect != true && !has_ended_streams) vote.set_kind(wire::DdlVote::SKIP);
-  of_.vote_on_ddl(one_.at, vote);
+  node_.vote_on_ddl(ddl_.at, vote);
   return has_effect == false && !has_ended_streams;
 }
 

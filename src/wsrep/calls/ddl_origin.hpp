@@ -22,12 +22,12 @@ void tell_client(const server_exports& names, const std::string& error);
 
 /// All servers wait for the origin from the statement's position on, so it is sent only once this server has
 /// nearly caught up. And only once no other DDL is open, which leaves moments for a backup to begin.
-[[nodiscard]] bool await_turn_to_send(node& of);
+[[nodiscard]] bool await_turn_to_send(node& shell);
 
 class ddl_origin {
  public:
   /// Before it is sent. It fills the write set and `terms`.
-  ddl_origin(node& of, transaction& one, std::span<const abi::key> keys, const abi::buffer& events);
+  ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> keys, const abi::buffer& events);
   ddl_origin(const ddl_origin&) = delete;
   ddl_origin& operator=(const ddl_origin&) = delete;
   ~ddl_origin() { end_timer(); }
@@ -50,9 +50,9 @@ class ddl_origin {
   [[nodiscard]] std::optional<bool> has_had_effect(bool has_failed) const;
   void end_timer();
 
-  node& of_;
+  node& node_;
   const server_exports& names_;
-  transaction& one_;
+  transaction& ddl_;
   std::vector<table_name> keys_;  // a database has no table
   std::string events_;
   sql_text statement_;  // within those

@@ -25,10 +25,10 @@ std::string bytes_of(const uuid& server) {
 /// A success needs half of the voters, and a failure more. If all have voted and none has that, the most
 /// frequent result counts, and among those a success or else the first.
 std::optional<ddl_outcome> verdict_of(const std::vector<ddl_outcome>& results, std::size_t voters) {
-  const auto support_of = [&](const ddl_outcome& one) {
-    const auto agrees = [&](const ddl_outcome& other) { return one.agrees_with(other); };
+  const auto support_of = [&](const ddl_outcome& result) {
+    const auto agrees = [&](const ddl_outcome& other) { return result.agrees_with(other); };
     const auto half_votes = 2 * static_cast<std::size_t>(std::ranges::count_if(results, agrees));
-    return half_votes + (one.has_failed ? 0 : 1);
+    return half_votes + (result.has_failed ? 0 : 1);
   };
   const auto best = std::ranges::max_element(results, {}, support_of);
   if (best == results.end()) return std::nullopt;
@@ -61,14 +61,14 @@ void ddl_votes::start(position_t here, data are) {
 void ddl_votes::note_servers(const view& now) {
   servers_.clear();
   for (const std::string& name : now.evicted) older_servers_.erase(name);
-  for (const member& one : now.members) {
-    if (one.arbitrator) continue;
-    const server_card card = server_card::of(one);
+  for (const member& each : now.members) {
+    if (each.arbitrator) continue;
+    const server_card card = server_card::of(each);
     if (card.votes_on_ddl) {
-      servers_[card.server] = one.name;
-      older_servers_.erase(one.name);
+      servers_[card.server] = each.name;
+      older_servers_.erase(each.name);
     } else {
-      older_servers_.insert(one.name);
+      older_servers_.insert(each.name);
     }
   }
 }
@@ -80,66 +80,66 @@ void ddl_votes::take_view(const view& now, bool is_own) {
   view_at_ = now.start;
   note_servers(now);
   const bool is_formed_anew = now.joined.size() == now.members.size();
-  for (auto& [change, one] : statements_) {
-    if (one.status.is_final) continue;
-    one.voters.emplace();
-    for (const auto& [server, name] : servers_) one.voters->insert(server);
-    if (one.status.decided == decision::open && one.origin && !servers_.contains(*one.origin)) {
-      one.status.decided = one.runs_if_orphaned ? decision::run : decision::skip;
-      one.status.verdict.has_failed = !one.runs_if_orphaned;
-      one.orphaned_at = now.start;
+  for (auto& [change, ddl] : statements_) {
+    if (ddl.status.is_final) continue;
+    ddl.voters.emplace();
+    for (const auto& [server, name] : servers_) ddl.voters->insert(server);
+    if (ddl.status.decided == decision::open && ddl.origin && !servers_.contains(*ddl.origin)) {
+      ddl.status.decided = ddl.runs_if_orphaned ? decision::run : decision::skip;
+      ddl.status.verdict.has_failed = !ddl.runs_if_orphaned;
+      ddl.orphaned_at = now.start;
     }
-    if (is_formed_anew && !one.is_nonblocking) {
-      one.orphaned_at = now.start;
-      one.unheard.emplace();
+    if (is_formed_anew && !ddl.is_nonblocking) {
+      ddl.orphaned_at = now.start;
+      ddl.unheard.emplace();
     }
-    if (one.unheard) {
-      one.unheard->insert(now.joined.begin(), now.joined.end());
-      std::erase_if(*one.unheard, [&](const std::string& name) {
+    if (ddl.unheard) {
+      ddl.unheard->insert(now.joined.begin(), now.joined.end());
+      std::erase_if(*ddl.unheard, [&](const std::string& name) {
         return std::ranges::none_of(servers_, [&](const auto& each) { return each.second == name; });
       });
     }
-    settle(change, one);
+    settle(change, ddl);
   }
 }
 
-void ddl_votes::take_message(position_t at, std::string_view sender, const wire::Message& said) {
-  const wire::DdlVote& vote = said.vote();
-  if (said.has_vote() && vote.kind() == wire::DdlVote::SETTLED) {
+void ddl_votes::take_message(position_t at, std::string_view sender, const wire::Message& message) {
+  const wire::DdlVote& vote = message.vote();
+  if (message.has_vote() && vote.kind() == wire::DdlVote::SETTLED) {
     const bool began_within = vote.change() <= started_at_ && started_at_ < vote.orphaned_at();
     const bool has_counted_votes = began_with_ == data::unconfirmed && vote.change() == started_at_;
     is_refuted_ = is_refuted_ || (began_within && !has_counted_votes && began_with_ != data::apart);
-  } else if (said.has_vote()) {
+  } else if (message.has_vote()) {
     hear_vote(vote);
   }
-  hear_position(sender, said);
-  if (said.has_ddl()) statements_[at] = {server_in(said.server()), said.ddl().runs_if_orphaned()};
+  hear_position(sender, message);
+  if (message.has_ddl()) statements_[at] = {server_in(message.server()), message.ddl().runs_if_orphaned()};
 }
 
 void ddl_votes::leave_to_end(position_t change) {
   const auto found = statements_.find(change);
   if (found == statements_.end()) return;
-  statement& one = found->second;
-  one.is_nonblocking = true;
-  one.unheard.reset();
-  if (std::exchange(one.status.is_lost, false)) one.status.is_final = false;
-  settle(change, one);
+  statement& ddl = found->second;
+  ddl.is_nonblocking = true;
+  ddl.unheard.reset();
+  if (std::exchange(ddl.status.is_lost, false)) ddl.status.is_final = false;
+  settle(change, ddl);
 }
 
 // No server passes a statement before its verdict. One whose data are in doubt says so in its answer.
-void ddl_votes::hear_position(std::string_view sender, const wire::Message& said) {
-  const bool is_transaction = said.flags() != 0 && (said.flags() & abi::rolls_back) == 0;
-  const bool has_sound_data = is_transaction || (said.answers() != 0 && said.stand() != wire::APART);
+void ddl_votes::hear_position(std::string_view sender, const wire::Message& message) {
+  const bool is_transaction = message.flags() != 0 && (message.flags() & abi::rolls_back) == 0;
+  const bool has_sound_data = is_transaction || (message.answers() != 0 && message.stand() != wire::APART);
   const auto server = std::ranges::find(servers_, sender, [](const auto& each) { return each.second; });
-  for (auto& [change, one] : statements_) {
-    if (one.status.is_final || !one.unheard || server == servers_.end()) continue;
-    const bool is_known = one.origin || one.status.decided != decision::open;
-    if (is_known && has_sound_data && said.seen() >= change && !one.has_result_of(server->first)) {
-      one.status.is_lost = true;
-      conclude(change, one);
-    } else if (said.answers() != 0 || said.vote().change() == change) {
-      one.unheard->erase(server->second);
-      settle(change, one);
+  for (auto& [change, ddl] : statements_) {
+    if (ddl.status.is_final || !ddl.unheard || server == servers_.end()) continue;
+    const bool is_known = ddl.origin || ddl.status.decided != decision::open;
+    if (is_known && has_sound_data && message.seen() >= change && !ddl.has_result_of(server->first)) {
+      ddl.status.is_lost = true;
+      conclude(change, ddl);
+    } else if (message.answers() != 0 || message.vote().change() == change) {
+      ddl.unheard->erase(server->second);
+      settle(change, ddl);
     }
   }
 }
@@ -147,8 +147,8 @@ void ddl_votes::hear_position(std::string_view sender, const wire::Message& said
 void ddl_votes::hear_vote(const wire::DdlVote& vote) {
   const auto found = statements_.find(vote.change());
   if (found == statements_.end()) return;
-  auto& [change, one] = *found;
-  ddl_status& status = one.status;
+  auto& [change, ddl] = *found;
+  ddl_status& status = ddl.status;
   const uuid server = server_in(vote.server());
   if (status.decided == decision::open) {
     status.decided = vote.kind() == wire::DdlVote::SKIP     ? decision::skip
@@ -158,61 +158,61 @@ void ddl_votes::hear_vote(const wire::DdlVote& vote) {
     status.replacement = vote.replacement();
     status.grants.assign(vote.grants().begin(), vote.grants().end());
   }
-  if (!one.voters) {
-    one.voters.emplace();
-    for (const std::string& voter : vote.voters()) one.voters->insert(server_in(voter));
+  if (!ddl.voters) {
+    ddl.voters.emplace();
+    for (const std::string& voter : vote.voters()) ddl.voters->insert(server_in(voter));
   }
-  if (vote.kind() == wire::DdlVote::RESULT && !one.has_result_of(server)) {
-    one.results.emplace_back(server, outcome_of(vote));
-    if (status.is_final) return name_if_outvoted(change, one, server, outcome_of(vote));
+  if (vote.kind() == wire::DdlVote::RESULT && !ddl.has_result_of(server)) {
+    ddl.results.emplace_back(server, outcome_of(vote));
+    if (status.is_final) return name_if_outvoted(change, ddl, server, outcome_of(vote));
     status.has_ended_streams = status.has_ended_streams || vote.has_ended_streams();
   }
-  settle(change, one);
+  settle(change, ddl);
 }
 
-void ddl_votes::settle(position_t change, statement& one) {
-  ddl_status& status = one.status;
-  const bool lacks_answers = one.unheard && !one.unheard->empty();
+void ddl_votes::settle(position_t change, statement& ddl) {
+  ddl_status& status = ddl.status;
+  const bool lacks_answers = ddl.unheard && !ddl.unheard->empty();
   if (status.is_final || status.decided == decision::open || lacks_answers) return;
-  if (status.decided == decision::run && !one.is_nonblocking) {
+  if (status.decided == decision::run && !ddl.is_nonblocking) {
     std::vector<ddl_outcome> results;
-    for (const auto& [server, result] : one.results)
-      if (one.voters->contains(server)) results.push_back(result);
-    const std::optional<ddl_outcome> verdict = verdict_of(results, one.voters->size());
+    for (const auto& [server, result] : ddl.results)
+      if (ddl.voters->contains(server)) results.push_back(result);
+    const std::optional<ddl_outcome> verdict = verdict_of(results, ddl.voters->size());
     if (!verdict) return;
     status.verdict = *verdict;
   }
-  conclude(change, one);
+  conclude(change, ddl);
 }
 
-void ddl_votes::conclude(position_t change, statement& one) {
-  ddl_status& status = one.status;
+void ddl_votes::conclude(position_t change, statement& ddl) {
+  ddl_status& status = ddl.status;
   status.is_final = true;
   status.is_past = !is_member_;
   const bool has_succeeded = !status.is_lost && status.decided == decision::run && !status.verdict.has_failed;
-  if (!one.origin && !has_succeeded) is_refuted_ = true;
-  for (const auto& [server, result] : one.results) name_if_outvoted(change, one, server, result);
+  if (!ddl.origin && !has_succeeded) is_refuted_ = true;
+  for (const auto& [server, result] : ddl.results) name_if_outvoted(change, ddl, server, result);
 }
 
 // Else its own log alone would say why it leaves.
-void ddl_votes::name_if_outvoted(position_t change, const statement& one, const uuid& server,
+void ddl_votes::name_if_outvoted(position_t change, const statement& ddl, const uuid& server,
                                  const ddl_outcome& result) {
-  const bool has_verdict = !one.status.is_lost && one.status.decided == decision::run;
-  const bool is_outvoted = has_verdict && !result.agrees_with(one.status.verdict);
+  const bool has_verdict = !ddl.status.is_lost && ddl.status.decided == decision::run;
+  const bool is_outvoted = has_verdict && !result.agrees_with(ddl.status.verdict);
   if (is_outvoted && server != own_ && servers_.contains(server))
     common_.say(
         log_level::info,
         fmt::format("{} leaves the group, since its data differ from the others': the DDL at position "
                     "{} has {} there, and {} in the cluster",
-                    servers_.at(server), change, result.text(), one.status.verdict.text()));
+                    servers_.at(server), change, result.text(), ddl.status.verdict.text()));
 }
 
 // Commits may pass non-blocking DDL before its decision is in the log. One that the sequencer has voided
 // never gets a verdict.
 void ddl_votes::forget(position_t upto) {
   std::erase_if(statements_, [&](const auto& each) {
-    const auto& [change, one] = each;
-    const bool is_over = one.status.is_final ? !(is_member_ && vote_due(one)) : !one.own;
+    const auto& [change, ddl] = each;
+    const bool is_over = ddl.status.is_final ? !(is_member_ && vote_due(ddl)) : !ddl.own;
     return change <= upto && change != begun_ && is_over;
   });
 }
@@ -241,31 +241,31 @@ void ddl_votes::end(position_t change) {
   if (begun_ == change) begun_ = 0;
   const auto found = statements_.find(change);
   if (found == statements_.end()) return;
-  const statement& one = found->second;
-  if (one.orphaned_at == 0 || !one.status.is_final || one.status.is_past || one.is_nonblocking) return;
-  if (one.status.is_lost) return;
+  const statement& ddl = found->second;
+  if (ddl.orphaned_at == 0 || !ddl.status.is_final || ddl.status.is_past || ddl.is_nonblocking) return;
+  if (ddl.status.is_lost) return;
   wire::DdlVote& vote = settled_.emplace_back();
   vote.set_change(change);
   vote.set_kind(wire::DdlVote::SETTLED);
-  vote.set_orphaned_at(one.orphaned_at);
+  vote.set_orphaned_at(ddl.orphaned_at);
 }
 
 // The origin may want to skip a statement that a view has let run meanwhile. Its result counts then. A result
 // behind the verdict only tells the others why this server leaves. A server that has formed the group alone
 // answers nobody, so it votes also on a statement that it skips.
-std::optional<wire::DdlVote> ddl_votes::vote_due(const statement& one) const {
-  const ddl_status& status = one.status;
+std::optional<wire::DdlVote> ddl_votes::vote_due(const statement& ddl) const {
+  const ddl_status& status = ddl.status;
   std::optional<wire::DdlVote> vote;
-  if (status.decided == decision::open && one.origin == own_) {
-    vote = one.own;
+  if (status.decided == decision::open && ddl.origin == own_) {
+    vote = ddl.own;
   } else if (status.decided == decision::skip && !status.is_final) {
     vote.emplace().set_kind(wire::DdlVote::SKIP);
-  } else if (status.decided == decision::run && one.own && !one.is_nonblocking && !one.has_result_of(own_)) {
-    const bool has_run = one.own->kind() == wire::DdlVote::RESULT || one.own->kind() == wire::DdlVote::SKIP;
-    const bool is_news = !status.is_final || !outcome_of(*one.own).agrees_with(status.verdict);
-    if (has_run && is_news) vote.emplace(*one.own).set_kind(wire::DdlVote::RESULT);
+  } else if (status.decided == decision::run && ddl.own && !ddl.is_nonblocking && !ddl.has_result_of(own_)) {
+    const bool has_run = ddl.own->kind() == wire::DdlVote::RESULT || ddl.own->kind() == wire::DdlVote::SKIP;
+    const bool is_news = !status.is_final || !outcome_of(*ddl.own).agrees_with(status.verdict);
+    if (has_run && is_news) vote.emplace(*ddl.own).set_kind(wire::DdlVote::RESULT);
   }
-  return vote && one.sent != vote->kind() ? vote : std::nullopt;
+  return vote && ddl.sent != vote->kind() ? vote : std::nullopt;
 }
 
 std::optional<wire::DdlVote> ddl_votes::take_owed() {
@@ -275,13 +275,13 @@ std::optional<wire::DdlVote> ddl_votes::take_owed() {
     settled_.pop_back();
     return vote;
   }
-  for (auto& [change, one] : statements_) {
-    std::optional<wire::DdlVote> vote = vote_due(one);
+  for (auto& [change, ddl] : statements_) {
+    std::optional<wire::DdlVote> vote = vote_due(ddl);
     if (!vote) continue;
-    one.sent = vote->kind();
+    ddl.sent = vote->kind();
     vote->set_change(change);
     vote->set_server(bytes_of(own_));
-    if (one.status.decided == decision::open)
+    if (ddl.status.decided == decision::open)
       for (const auto& [server, name] : servers_) vote->add_voters(bytes_of(server));
     return vote;
   }
@@ -294,7 +294,7 @@ void ddl_votes::note_unsent(const wire::DdlVote& vote) {
 }
 
 void ddl_votes::repeat() {
-  for (auto& [change, one] : statements_) one.sent.reset();
+  for (auto& [change, ddl] : statements_) ddl.sent.reset();
 }
 
 // ---- questions ----
@@ -324,9 +324,9 @@ std::vector<std::string> ddl_votes::awaited_for(position_t change) const {
   std::vector<std::string> names;
   const auto found = statements_.find(change);
   if (found == statements_.end()) return names;
-  const statement& one = found->second;
+  const statement& ddl = found->second;
   for (const auto& [server, name] : servers_)
-    if (one.status.decided == decision::open ? server == one.origin : !one.has_result_of(server))
+    if (ddl.status.decided == decision::open ? server == ddl.origin : !ddl.has_result_of(server))
       names.push_back(name);
   return names;
 }

@@ -57,7 +57,7 @@ class ddl_votes {
   void start(position_t here, data are);
   /// `is_own`: this server is in it.
   void take_view(const view& now, bool is_own);
-  void take_message(position_t at, std::string_view sender, const wire::Message& said);
+  void take_message(position_t at, std::string_view sender, const wire::Message& message);
   /// That statement is non-blocking. It needs only a decision, since its END compares the results.
   void leave_to_end(position_t change);
   /// All up to here is applied.
@@ -118,13 +118,13 @@ class ddl_votes {
   /// Those that were sent may not have arrived.
   void repeat();
   void note_servers(const view& now);
-  void hear_position(std::string_view sender, const wire::Message& said);
+  void hear_position(std::string_view sender, const wire::Message& message);
   void hear_vote(const wire::DdlVote& vote);
-  void settle(position_t change, statement& one);
-  void conclude(position_t change, statement& one);
-  void name_if_outvoted(position_t change, const statement& one, const uuid& server,
+  void settle(position_t change, statement& ddl);
+  void conclude(position_t change, statement& ddl);
+  void name_if_outvoted(position_t change, const statement& ddl, const uuid& server,
                         const ddl_outcome& result);
-  [[nodiscard]] std::optional<wire::DdlVote> vote_due(const statement& one) const;
+  [[nodiscard]] std::optional<wire::DdlVote> vote_due(const statement& ddl) const;
 
   common& common_;
   const uuid& own_;

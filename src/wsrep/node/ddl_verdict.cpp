@@ -46,12 +46,15 @@ std::optional<ddl_status> await_status(node& of, position_t change,
   return std::nullopt;
 }
 
+bool has_local_rows(const node& of) {
+  const std::uint64_t* const mode = of.host.names.mode;
+  return !unreplicated_tables(of.folder.tables_folder(), mode == nullptr ? 0 : *mode).empty();
+}
+
 /// An SST would erase rows that only this server has. And an operator who has the server ignore no error of
 /// DDL wants to look at it first.
 bool repairs_itself(const node& of) {
-  const server_exports& names = of.host.names;
-  return ignored_errors::of(names).has_all_ddl() &&
-         unreplicated_tables(of.folder.tables_folder(), names.mode == nullptr ? 0 : *names.mode).empty();
+  return ignored_errors::of(of.host.names).has_all_ddl() && !has_local_rows(of);
 }
 
 /// The reader goes on meanwhile, however much is queued. The server fails if it stops first.
@@ -127,6 +130,10 @@ void leave_for_outcome(node& of, position_t change, const ddl_outcome& own, bool
   }
   if (restarts) of.decide(&server_life::need_restart);
   of.decide(&votes::fail_alone, change, own.has_failed ? own.error : 0);
+  if (!restarts && has_local_rows(of))
+    of.host.log(log_level::warning,
+                "an SST replaces the tables whose rows are not replicated. To save those rows first, start "
+                "this server with --wsrep-on=OFF, and dump them");
 }
 
 // ---- non-blocking DDL ----

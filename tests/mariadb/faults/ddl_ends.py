@@ -4,7 +4,7 @@ import shutil
 import subprocess
 import threading
 
-from client import SqlError
+from client import Lost, SqlError
 from faults import fault, load
 from faults.divergence import leaves_and_returns
 from steps import demand, step, wait
@@ -18,7 +18,6 @@ CREATE VIEW seen AS SELECT * FROM a
 CREATE PROCEDURE p() DO 1
 CREATE TRIGGER g BEFORE INSERT ON b FOR EACH ROW DO 1
 CREATE USER known"""
-# These follow from schema or rows, so a majority is enough.
 MISTAKES = """CREATE DATABASE hauberk
 CREATE TABLE a (id INT)
 CREATE TABLE c (id INT, id INT)
@@ -122,34 +121,23 @@ def without_room_to_sort(cluster, *servers):
         shutil.rmtree(small)
 
 
-def come_back(cluster, *servers):
-    for one in servers:
-        wait(f"{one.name} says Inconsistent", lambda: one.status()[
-            "local_state_comment"] == "Inconsistent", 30)
-        one.stop()
-    for one in servers:
-        one.restart()
-    cluster.wait_synced()
-    cluster.check_equal()
-
-
-@fault("full-tmpdir", "a server whose tmpdir has no room for an index leaves,"
-       " and never outvotes one that has")
+@fault("full-tmpdir", "of the servers whose tmpdir has room for an index and"
+       " those whose has none, the smaller side repairs itself")
 def full_tmpdir(cluster, _):
     first, second, third = cluster.servers
-    for name, client, full in (("an applier", first, [third]),
-                               ("the client's server", third, [third]),
-                               ("two of three", first, [second, third])):
+    for name, full, code, outvoted in (("an applier", [third], 0, third),
+                                       ("two of three", [second, third], 1180, first)):
         with step(f"it fails at {name}"):
             fill_wide_table(first)
             with without_room_to_sort(cluster, *full):
-                code = error_of(client, ADD_INDEX)
-                demand(f"the client gets its server's result, not {code}",
-                       code == (1878 if client in full else 0))
-                come_back(cluster, *full)
-            demand("the index stays",
-                   first.query("SHOW KEYS FROM hauberk.wide"
-                               " WHERE key_name = 'u'"))
+                told = error_of(first, ADD_INDEX)
+                demand(f"the client gets {code}, not {told}", told == code)
+                outvoted.wait_end()
+                outvoted.restart()
+                cluster.wait_synced()
+            cluster.check_equal()
+            has_index = second.query("SHOW KEYS FROM hauberk.wide WHERE key_name = 'u'")
+            demand("the index is there if the client got OK", bool(has_index) == (code == 0))
     fill_wide_table(first)
     with step("it fails at all"), \
             without_room_to_sort(cluster, *cluster.servers):
@@ -213,15 +201,13 @@ def mistakes(cluster, _):
 def differs(cluster, _):
     first, second, third = cluster.servers
     run(first, *TABLES.splitlines())
-    for client in (first, third):
-        with step(f"{client.name} drops what n3 lacks"):
-            for make, drop in DROPS:
-                run_alone(first, make)
-                run_alone(second, make)
-                code = error_of(client, drop)
-                demand(f"{drop} ends with {code}",
-                       (code != 0) == (client is third))
-            all_stay(cluster)
+    with step("n1 drops what n3 lacks, and n3 cannot"):
+        for make, drop in DROPS:
+            run_alone(first, make)
+            run_alone(second, make)
+            demand(f"{drop} fails at n3", error_of(third, drop))
+            run(first, drop)
+        all_stay(cluster)
     with step("an ALTER that n3 has nothing to drop for adds a column, too"):
         run(first, "ALTER TABLE a ADD x INT")
         run_alone(third, "ALTER TABLE a DROP x")
@@ -231,53 +217,65 @@ def differs(cluster, _):
         run_alone(third, "UPDATE a SET y = 1")
         demand("it fails there",
                error_of(third, "ALTER TABLE a ADD UNIQUE (y)") == 1062)
-    leaves_and_returns(cluster, third)
+        cluster.wait_synced()
     with step("it succeeds at one server alone"):
         run_alone(third, "DELETE FROM a WHERE id = 2")
-        demand("it fails at the others",
-               error_of(first, "ALTER TABLE a ADD UNIQUE (v)") == 1062)
+        demand("it does not count",
+               error_of(third, "ALTER TABLE a ADD UNIQUE (v)") == 1180)
     leaves_and_returns(cluster, third)
     all_stay(cluster)
 
 
-@fault("ddl-unheard", "DDL fails for another cause than the data while a"
-       " server dies: the others stay, and that one leaves if it succeeded",
-       options="evs.inactive_timeout=PT3S")
+@fault("ddl-unheard", "a server dies while DDL is open: a refused statement runs nowhere, and one that has"
+       " succeeded only at that server does not come back with it", options="evs.inactive_timeout=PT3S")
 def unheard(cluster, _):
     first, second, third = cluster.servers
-    run(first, "CREATE TABLE s (id INT PRIMARY KEY) WITH SYSTEM VERSIONING")
+    run(first, "CREATE TABLE s (id INT PRIMARY KEY) WITH SYSTEM VERSIONING", "CREATE USER app", "CREATE ROLE admin")
     with step("n3 is dead, and still a member"):
         cluster.check_equal()
         third.kill()
         demand("it fails", error_of(first, "ALTER TABLE s ADD z INT") == 4119)
         run(second, "CREATE TABLE later (id INT)")
-    with step("it catches up, and fails there, too"):
+    with step("it catches up"):
         copies = cluster.full_copies()
         third.restart()
         cluster.wait_synced()
         all_stay(cluster)
         demand("without a copy", cluster.full_copies() == copies)
-    with step("it succeeds at n3 alone, which stops before the others fail"):
+
+    def send(server, statement, **account):
+        with contextlib.suppress(SqlError, Lost):
+            server.query(statement, **account)
+
+    with step("the origin of a GRANT dies before it has refused it"), third.connect() as locker:
+        locker.query("SET wsrep_on = OFF")
+        locker.query("LOCK TABLES mysql.roles_mapping WRITE")
+        granting = threading.Thread(target=send, args=(third, "GRANT admin TO app"), kwargs={"user": "app"})
+        granting.start()
+        wait("it is open", lambda: third.status()["open_connections"] == "1")
+        third.kill()
+        granting.join()
+        run(first, "DROP TABLE later")
+        demand("app lacks that role", not first.query("SELECT 1 FROM mysql.roles_mapping WHERE user = 'app'"))
+    third.restart()
+    cluster.wait_synced()
+    with step("an ALTER succeeds at n3 alone, which dies before the others fail"):
         run(first, "CREATE TABLE slow (id INT PRIMARY KEY)")
         cluster.check_equal()
         for one in (first, second):  # n3 has no rows, and is done at once
-            run_alone(one, "INSERT INTO slow SELECT seq FROM seq_1_to_99999")
-        codes = []
-        alter = threading.Thread(target=lambda: codes.append(error_of(
-            first, "SET STATEMENT max_statement_time=10 FOR ALTER TABLE slow"
-            " ADD h CHAR(32) AS (MD5(REPEAT(id, 99999))) STORED")))
-        alter.start()
-        wait("n3 has the column",
-             lambda: third.query("SHOW COLUMNS FROM hauberk.slow LIKE 'h'"))
-        third.stop()
-        alter.join()
-        demand(f"the client's time is over, not {codes}", codes == [1969])
-        run(second, "DROP TABLE later")
+            run_alone(one, "INSERT INTO slow SELECT seq FROM seq_1_to_100")
+        altering = threading.Thread(target=send, args=(
+            first, "ALTER TABLE hauberk.slow ADD h INT, ADD CHECK (id < 100 AND LENGTH(SHA2(REPEAT(id, 8000000), 512)))"))
+        altering.start()
+        wait("n3 has the column", lambda: third.query("SHOW COLUMNS FROM hauberk.slow LIKE 'h'"))
+        third.kill()
+        altering.join()
     with step("n3 does not come back with that column"):
         third.restart()
-        wait("it says why", lambda: "succeeded here" in third.log())
-        third.kill()
-        third.restart()
+        wait("it says why", lambda: "DDL may have ended otherwise here" in third.log())
+        wait("it has ended or joined", lambda: not third.runs() or third.is_synced())
+        if not third.runs():
+            third.restart()
         cluster.wait_synced()
         all_stay(cluster)
 

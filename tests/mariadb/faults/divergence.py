@@ -76,24 +76,27 @@ def outvoted_files(cluster, given):
         third.query("SELECT id FROM hauberk.known", sync=True)
 
 
-@fault("other-error", "a change of the schema fails everywhere, and at one server because that lacks the table: it leaves",
+@fault("other-error", "a long ALTER fails everywhere, and at one server because that lacks the table: all stay",
        config="wsrep_ignore_apply_errors=0")
 def other_error(cluster, given):
     first, _, third = cluster.servers
-    first.query("CREATE TABLE hauberk.known (a INT)")
-    with step("n1 adds a column that is there, to a table that n3 lacks"):
+    first.query("CREATE TABLE hauberk.known (id INT PRIMARY KEY)")
+    first.query("INSERT INTO hauberk.known SELECT seq FROM hauberk.seq_1_to_100")
+    with step("the last row does not fit, and n3 lacks the table"):
         third.query("SELECT 1", sync=True)
         with third.connect() as client:
             client.query("SET SESSION wsrep_on=OFF")
             client.query("DROP TABLE hauberk.known")
         with contextlib.suppress(SqlError):
-            first.query("ALTER TABLE hauberk.known ADD a INT")
-        wait("n3 says so", lambda: third.status()["local_state_comment"] == "Inconsistent", 30)
-    leaves_and_returns(cluster, third)
-    cluster.check_equal()
+            first.query("ALTER TABLE hauberk.known ADD CHECK (id < 100 AND LENGTH(SHA2(REPEAT(id, 2000000), 512)))")
+            demand("it fails", False)
+        first.query("DROP TABLE IF EXISTS hauberk.known")
+        cluster.check_equal()
+        demand("n3 has tried it", "doesn't exist" in third.log())
+        cluster.wait_synced()
 
 
-@fault("two-errors", "a change of the schema succeeds at one server, and fails in two ways at the others: those two leave",
+@fault("two-errors", "DDL succeeds at its client's server, and fails in two ways at the others: that one server leaves",
        config="wsrep_ignore_apply_errors=0")
 def two_errors(cluster, given):
     first, second, third = cluster.servers
@@ -104,15 +107,17 @@ def two_errors(cluster, given):
             with server.connect() as client:
                 client.query("SET SESSION wsrep_on=OFF")
                 client.query(statement)
-        first.query("CREATE TABLE other.known (a INT)")
-        wait("n1 goes on alone", lambda: first.is_synced(1), 30)
-    with step("the others come back with its data"):
-        for server in (second, third):
-            wait(f"{server.name} is not synced", lambda: not server.is_synced(), 10)
-            server.stop()
-            server.restart()
-        cluster.wait_synced()
-        cluster.check_equal()
+        demand_outvoted(first, "CREATE TABLE other.known (a INT)")
+    leaves_and_returns(cluster, first)
+
+
+def demand_outvoted(server, statement):
+    try:
+        server.query(statement)
+    except SqlError as error:
+        demand(f"the client hears why, not {error}", error.code == 1180 and "does not count" in str(error))
+    else:
+        demand("the client gets an error", False)
 
 
 @fault("changed-row", "a row is gone at one server behind replication's back, then changed elsewhere: that server leaves, says on its"
@@ -135,7 +140,10 @@ def leaves_and_returns(cluster, server):
         demand(f"{server.name} is not synced", not server.is_synced())
         wait("its data is marked on its disk", lambda: server.saved_state().get("uuid", "").startswith("00000000-"), 10)
     with step(f"{server.name} comes back by a full copy"):
-        if server.runs(): server.stop()
+        if "This server ends" in server.log().rpartition("Inconsistency detected")[2].partition("\n")[0]:
+            server.wait_end()
+        else:
+            server.stop()
         copies = cluster.full_copies()
         server.restart()
         cluster.wait_synced()
@@ -159,12 +167,12 @@ def small_volume(cluster, server, free):
         subprocess.run(["umount", "--lazy", data], check=True)
 
 
-@fault("no-room", "DDL that two servers have no room for stays, although they ignore errors of DDL")
+@fault("no-room", "DDL that two servers have no room for does not count, although they ignore errors of DDL")
 def no_room(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.wide (id INT PRIMARY KEY, v CHAR(200))")
     first.query("INSERT INTO hauberk.wide SELECT seq, '' FROM hauberk.seq_1_to_2000")
-    with step("the limit of a variable leaves n2 with another engine"):
+    with step("a table that n2 has no room for in memory"):
         second.stop()
         second.restart("--max-heap-table-size=16K")
         cluster.wait_synced()
@@ -173,8 +181,7 @@ def no_room(cluster, given):
     leaves_and_returns(cluster, second)
     demand("n2 has met that limit", "is full" in second.log())
     with small_volume(cluster, second, 100 << 20), small_volume(cluster, third, 100 << 20), \
-            step("it succeeds at one: the others leave"):
-        first.query("ALTER TABLE hauberk.wide ADD w LONGBLOB AS (REPEAT('x', 70000)) STORED")
-        first.wait_synced(1)
-        for one in (second, third):
-            demand(f"{one.name} says why", "which does not follow from the data" in one.log())
+            step("it succeeds at one, which leaves"):
+        demand_outvoted(first, "ALTER TABLE hauberk.wide ADD w LONGBLOB AS (REPEAT('x', 70000)) STORED")
+        second.wait_synced(2)
+        demand("the column is not there", not third.query("SHOW COLUMNS FROM hauberk.wide LIKE 'w'", sync=True))

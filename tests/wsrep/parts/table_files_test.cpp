@@ -117,7 +117,8 @@ TEST_F(TableFiles, ShowANewDefinitionAndALostRenaming) {
   put("d/#sql-alter-1-2.frm", definition("later   own tail"));
   EXPECT_EQ(files.effect_since(noted, false), table_effect::none);
   EXPECT_EQ(files.effect_since(noted, true), table_effect::unknown);
-  EXPECT_EQ(before().path, "");
+  EXPECT_FALSE(table_files(names, folder.path()).look_before(events("ALTER TABLE t FORCE")))
+      << "after a restart";
   std::filesystem::rename(at("d/#sql-alter-1-2.frm"), at("d/t.frm"));
   EXPECT_EQ(files.effect_since(noted, true), table_effect::whole);
   std::filesystem::remove(at("d/t.ibd"));
@@ -189,6 +190,16 @@ TEST_F(TableSync, TakesWhatHasChangedAndNothingOfInnodb) {
   EXPECT_EQ(count_of(syncs), 3U) << "the file, its folder, and the data folder";
   std::filesystem::remove_all(at("e"));
   EXPECT_EQ(count_of(syncs), 1U);
+}
+
+TEST_F(TableSync, WithAScopeTakesOnlyItsTablesAndLeavesTheRestForLater) {
+  for (const char* name : {"d/m.frm", "d/m.MYD", "d/n.frm", "d/n.MYD", "e/db.opt"}) put(name);
+  os::table_sync syncs(folder.path(), false);
+  settle(syncs);
+  for (const char* name : {"d/m.MYD", "d/n.MYD", "d/t.frm", "e/t.frm"}) put(name, "more");
+  ASSERT_TRUE(syncs.run(os::table_sync::scope{.tables = {{"d", {"m", "t"}}, {"none", {"t"}}}}));
+  EXPECT_EQ(syncs.count(), 2U) << "d/m.MYD and d";
+  EXPECT_GE(count_of(syncs), 2U) << "d/n.MYD and e";
 }
 
 TEST_F(TableSync, FollowsALinkedDatabaseAndTakesDefinitionsIfTheServerDoesNot) {
