@@ -234,6 +234,9 @@
   M(provider_forgets_vote, "believes a position that was written after a lost vote")                        \
   M(provider_asker_is_empty, "takes a server that asks for a copy for one without data")                    \
   M(provider_errors_together, "lets servers with different errors outvote one that had none")               \
+  M(provider_orphan_runs, "runs a refused statement if its origin is gone")                                 \
+  M(provider_verdict_anew, "decides DDL anew although a server has passed it")                              \
+  M(provider_skip_keeps_streams, "has the others skip DDL that has aborted a streamed transaction")         \
   M(provider_ddl_error_ignored, "lets its appliers ignore errors of DDL")                                   \
   M(provider_file_unclaimed, "a server that has rebuilt its index does not claim its history file")         \
   M(provider_replay_passes_all, "remembers refused transactions from before its checkpoint")                \

@@ -161,8 +161,7 @@ compared_servers compare_servers(const asking& with, const answer& members, bool
   if (last.has_several_releases)
     compared.remarks.emplace_back(
         "not compared between releases of MariaDB: expressions, the queries of views, partitions, sequences, "
-        "and "
-        "most options of tables");
+        "and most options of tables");
   compared.do_differ = !last.has_met_ddl && !last.differences.empty();
   std::size_t named = 0;
   for (const auto& [object, difference] : last.differences) {

@@ -78,7 +78,9 @@ result<std::string> comparisons::read_snapshot(comparison& request) try {
     return error(errc::refused, session.failure());
   for (const os::instant until = os::now() + 30s; !request.is_in_turn.take(os::now() + 100ms);)
     if (request.is_cancelled || os::now() > until) return error(errc::timed_out, "it lags by more than 30 s");
-  request.has_snapshot.put(session.run("START TRANSACTION WITH CONSISTENT SNAPSHOT"));
+  // The first read starts the snapshot. After WITH CONSISTENT SNAPSHOT the server would refuse savepoints.
+  request.has_snapshot.put(session.run("START TRANSACTION") &&
+                           session.run("SELECT 1 FROM mysql.wsrep_cluster", [](auto /*row*/) {}));
   if (request.was_in_time.take() != true)
     return error(errc::timed_out, "it has not started a snapshot in time");
   auto lines = describe(session, {request.has_all_rows, fmt::format("hauberk doctor {}", request.number),

@@ -117,7 +117,8 @@ class describer {
       : session_(session), terms_(terms) {}
 
   result<std::string> run() {
-    if (!session_.run("SAVEPOINT unlocked") || !read_definitions()) return error(errc::refused, failure_);
+    if (!session_.run("SAVEPOINT unlocked")) return error(errc::refused, session_.failure());
+    if (!read_definitions()) return error(errc::refused, failure_);
     for (const auto& [quoted_name, table] : tables_) {
       if (terms_.is_cancelled()) return error(errc::closed, "it was cancelled");
       read_table(quoted_name, table);
@@ -209,9 +210,8 @@ class describer {
 
 bool prepare_description(const local_session& session) {
   return session.run(
-             "SET SESSION time_zone = '+00:00', lock_wait_timeout = 10, sql_quote_show_create = 1, old_mode "
-             "= '', "
-             "group_concat_max_len = 1000000, max_sort_length = 1024, max_error_count = 0") &&
+             "SET SESSION time_zone = '+00:00', lock_wait_timeout = 10, sql_quote_show_create = 1, "
+             "old_mode = '', group_concat_max_len = 1000000, max_sort_length = 1024, max_error_count = 0") &&
          session.run("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ");
 }
 

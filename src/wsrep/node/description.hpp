@@ -1,8 +1,7 @@
 // What a server tells `hauberk doctor` of its definitions, accounts and rows, as lines that are equal at
 // equal servers. Each line has an object, a part of it and a value, with tabs between them. A value is a
-// hash, or
-// '!' and the error that kept the server from reading that part. A part that begins with '~' can be compared
-// only within one release of MariaDB.
+// hash, or '!' and the error that kept the server from reading that part. A part that begins with '~' can be
+// compared only within one release of MariaDB.
 #pragma once
 
 #include <functional>

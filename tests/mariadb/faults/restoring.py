@@ -4,6 +4,7 @@ import json
 import pathlib
 import re
 import shutil
+import socket
 import subprocess
 import threading
 import time
@@ -181,6 +182,7 @@ def restore(cluster, _):
     first = cluster.servers[0]
     for statement in OBJECTS[:3] + ("CREATE USER app IDENTIFIED BY 'secret'", "GRANT SELECT ON shop.* TO app"):
         first.query(statement)
+    first.query(f"DROP USER IF EXISTS root@'{socket.gethostname()}'")  # with skip-name-resolve it cannot be dumped
     with step("a dump with the system tables is refused, and all keep their accounts"):
         for options in ("", "--add-drop-database"):
             demand("it is made", run_shell(first, f"mariadb-dump --all-databases {options} >all.sql").returncode == 0)
