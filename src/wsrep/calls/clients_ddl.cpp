@@ -23,7 +23,10 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   if (const abi::status filled = fill(statement, keys, data); filled != abi::ok) return filled;
   {
     const schema_hold::announcement announced(of_.schema);
-    if (const abi::status sent = order(statement.change, false); sent != abi::ok) return sent;
+    const abi::status sent = order(statement.change, false);
+    if (sent == abi::too_large && statement.origin)
+      tell_client(of_.host.names, "This statement is larger than the provider's option repl.max_ws_size");
+    if (sent != abi::ok) return sent;
     if (change.end != fate::passed && change.end != fate::lost) return abi::connection_failed;
     if (!take_turn(statement)) return abi::connection_failed;
   }
@@ -46,7 +49,8 @@ abi::status clients::fill(open_statement& statement, std::span<const abi::key> k
   const abi::buffer events{bytes.data(), bytes.size()};
   const sql_text text = last_statement(events);
   for (const abi::key& key : keys) change.content.keys.add({key.parts, key.count}, abi::exclusive);
-  const bool is_ddl = of_.host.card.votes_on_ddl && !ddl_kind::of(text).changes_rows;
+  const ddl_kind kind = ddl_kind::of(text);
+  const bool is_ddl = of_.host.card.votes_on_ddl && !kind.changes_rows && !kind.changes_nothing;
   if (is_ddl && !may_send(of_.host.names, text, keys)) return abi::connection_failed;
   if (const abi::status waited = of_.out.await_open_tables(change); waited != abi::ok) return waited;
   if (is_ddl && !await_turn_to_send(of_)) return abi::connection_failed;

@@ -131,6 +131,10 @@ ddl_origin::ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> 
                               !has_volatile_default(statement_));
   const ddl_settings settings = settings_for(names_, statement_);
   terms_.mutable_settings()->insert(settings.begin(), settings.end());
+  if (const std::optional<account> acting = account_for(names_, statement_)) {
+    terms_.set_user(acting->user);
+    terms_.set_host(acting->host);
+  }
 }
 
 bool ddl_origin::has_table(const table_name& name) const {

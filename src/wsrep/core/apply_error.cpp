@@ -26,7 +26,7 @@ apply_error::meaning apply_error::weigh() const {
   if (has_found_nothing && kind.only_drops) return meaning::harmless;
   if (setting.has_all_ddl() && kind.changes_nothing) return meaning::harmless;
   if (is_origin_first) return meaning::voted;
-  // Delete the rest in the release after 0.4, but for statements that change rows.
+  // Delete the rest in the release after 0.4, but for statements that change rows, or nothing.
   // MariaDB sends the RENAME of a temporary table, too, which only its client's session has.
   const bool may_rename_temporary = kind.renames_one_table && error.code == no_such_table;
   if (setting.has_all_ddl() && may_rename_temporary) return meaning::harmless;

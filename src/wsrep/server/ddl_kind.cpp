@@ -106,7 +106,7 @@ bool may_rebuild_table(const sql_text& statement) {
 
 bool may_take_long(const sql_text& statement) {
   sql_words words = sql_words::behind_settings(statement);
-  return may_rebuild_table(statement) || words.is({"TRUNCATE", "ANALYZE", "REPAIR", "FLUSH"}) ||
+  return may_rebuild_table(statement) || words.is({"TRUNCATE"}) ||
          (words.take({"DROP"}) && words.is({"TABLE", "TABLES", "DATABASE", "SCHEMA"}));
 }
 
@@ -170,7 +170,8 @@ ddl_kind ddl_kind::of(const sql_text& statement) {
   sql_words words = sql_words::behind_settings(statement);
   if (words.take({"SET"})) return {.is_atomic = words.is({"PASSWORD", "DEFAULT"})};
   if (words.is({"INSERT", "REPLACE", "UPDATE", "DELETE", "LOAD"})) return {.changes_rows = true};
-  if (words.take({"ANALYZE", "OPTIMIZE", "FLUSH"})) return {.changes_nothing = true, .is_atomic = true};
+  if (words.take({"ANALYZE", "OPTIMIZE", "REPAIR", "FLUSH"}))
+    return {.changes_nothing = true, .is_atomic = true};
   if (words.take({"DROP", "REVOKE", "UNINSTALL"}))
     return {.only_drops = true, .is_atomic = !words.is({"DATABASE", "SCHEMA"}) && !words.has({",", "("})};
   if (words.take({"GRANT"})) return {.is_atomic = words.take_through({"TO"}) && !words.has_list()};

@@ -73,6 +73,9 @@ struct ddl_exports {
   void (*add_warning)(void* session, int level, unsigned code, const char* text) = nullptr;
   bool (*lacks_privilege)(void* session, std::uint64_t privilege, bool is_silent) = nullptr;
   unsigned (*spell_file_name)(const char* name, char* into, std::size_t room) = nullptr;
+  // The account of a session, in arrays of more than 250 bytes.
+  char* (*user_of)(void* session, std::size_t* size) = nullptr;
+  char* (*host_of)(void* session, std::size_t* size) = nullptr;
   bool* trusts_functions = nullptr;  ///< `log_bin_trust_function_creators`
 
   // For `repl.nonblocking_ddl`.

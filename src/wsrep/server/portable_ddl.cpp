@@ -108,13 +108,30 @@ bool may_grant_in_part(const server_exports& names, const sql_text& statement) {
   return may_create && names.ddl.lacks_privilege(names.own_session(), create_user, true);
 }
 
-/// The events name the client's account only for GRANT, for REVOKE of single rights, and for a role's admin.
-bool needs_current_user(const sql_text& statement) {
+/// Of GRANT PROXY or REVOKE PROXY. A host without quotes may have dots.
+std::optional<account> proxied_account(const sql_text& statement) {
   sql_words words = sql_words::behind_settings(statement);
-  if (subject_of(statement) != ddl_subject::account || !words.has({"CURRENT_USER", "CURRENT_ROLE"}))
-    return false;
-  if (words.take({"REVOKE"})) return words.is({"ALL"}) && !words.has({"ON"});
-  return !words.is({"GRANT"}) && !words.has({"ADMIN"});
+  if (!words.take({"GRANT", "REVOKE"}) || !words.take({"PROXY"}) || !words.take({"ON"}) ||
+      words.is({"CURRENT_USER"}))
+    return std::nullopt;
+  const auto take_part = [&words] {
+    std::string part;
+    for (; !words.is_at_end() && !words.is({"@", "TO", "FROM"}); words.advance()) part += words.as_written();
+    const bool is_quoted =
+        part.size() >= 2 && std::string_view("'\"`").find(part.front()) != std::string::npos;
+    return is_quoted ? part.substr(1, part.size() - 2) : part;
+  };
+  account proxied{take_part(), ""};
+  if (words.take({"@"})) proxied.host = take_part();
+  if (proxied.host.empty()) proxied.host = "%";
+  return proxied;
+}
+
+/// The events name the client's role only as the admin of a new role.
+bool needs_current_role(const sql_text& statement) {
+  const sql_words words = sql_words::behind_settings(statement);
+  return subject_of(statement) == ddl_subject::account && words.has({"CURRENT_ROLE"}) &&
+         !words.is({"CREATE"});
 }
 
 /// Each WAIT or NOWAIT follows the name of a table, or the columns of a new index.
@@ -158,9 +175,8 @@ std::string why_not_portable(const server_exports& names, const sql_text& statem
       (has_settings && has_volatile_word(sql_words(statement), {"FOR"})))
     return "A variable or function in this statement has another value at each server of the cluster. Write "
            "the value into the statement";
-  if (needs_current_user(statement))
-    return "The other servers of the cluster do not know CURRENT_USER in this statement. Name the account, "
-           "or use SET PASSWORD";
+  if (needs_current_role(statement))
+    return "The other servers of the cluster do not know CURRENT_ROLE. Name the role";
   if (may_grant_in_part(names, statement))
     return "In a cluster, a GRANT that may create several accounts needs the privilege CREATE USER. Grant to "
            "one account at a time";
@@ -195,6 +211,15 @@ ddl_settings settings_for(const server_exports& names, const sql_text& statement
     if (value) settings.emplace(variable.name, *value);
   }
   return settings;
+}
+
+std::optional<account> account_for(const server_exports& names, const sql_text& statement) {
+  if (std::optional<account> proxied = proxied_account(statement)) return proxied;
+  if (subject_of(statement) != ddl_subject::account || !sql_words(statement).has({"CURRENT_USER"}))
+    return std::nullopt;
+  std::size_t unused = 0;
+  return account{names.ddl.user_of(names.own_session(), &unused),
+                 names.ddl.host_of(names.own_session(), &unused)};
 }
 
 std::string portable_events(const server_exports& names, const abi::buffer& events, bool replaces_table) {
@@ -259,11 +284,27 @@ std::string with_settings(const server_exports& names, const abi::buffer& events
   return with_statement(events, text);
 }
 
-trusted_function::trusted_function(const server_exports& names)
-    : trusts_(*names.ddl.trusts_functions), has_trusted_(std::atomic_ref(trusts_).exchange(true)) {}
+origins_rights::origins_rights(const server_exports& names, const sql_text& statement,
+                               const std::optional<account>& acting)
+    : names_(names), lends_account_(acting.has_value()) {
+  if (subject_of(statement) == ddl_subject::function)
+    lends_trust_ = !std::atomic_ref(*names.ddl.trusts_functions).exchange(true);
+  if (acting) act_as(*acting);
+}
 
-trusted_function::~trusted_function() {
-  if (!has_trusted_) std::atomic_ref(trusts_).store(false);
+origins_rights::~origins_rights() {
+  if (lends_trust_) std::atomic_ref(*names_.ddl.trusts_functions).store(false);
+  if (lends_account_) act_as({});
+}
+
+void origins_rights::act_as(const account& acting) const {
+  constexpr std::size_t bytes_max = 250;
+  for (const auto& [name_of, name] :
+       {std::pair(names_.ddl.user_of, acting.user), {names_.ddl.host_of, acting.host}}) {
+    std::size_t unused = 0;
+    char* const array = name_of(names_.own_session(), &unused);
+    array[name.copy(array, bytes_max)] = '\0';
+  }
 }
 
 }  // namespace hauberk::wsrep

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,10 @@ namespace hauberk::wsrep {
 /// Variables of a session by their names, with their values as SQL.
 using ddl_settings = std::map<std::string, std::string>;
 
+struct account {
+  std::string user, host;
+};
+
 // ---- on the client's thread, before the statement is sent ----
 
 /// For the client: why other servers could get another result, and what to do. Mostly empty.
@@ -25,6 +30,10 @@ using ddl_settings = std::map<std::string, std::string>;
 
 /// The session's variables on which the statement depends.
 [[nodiscard]] ddl_settings settings_for(const server_exports& names, const sql_text& statement);
+
+/// An applier has no account. This is the one that it needs: the client's for CURRENT_USER, and for PROXY the
+/// one that is proxied, since every account may grant that on itself.
+[[nodiscard]] std::optional<account> account_for(const server_exports& names, const sql_text& statement);
 
 /// The events to send. They have the statement's time to the microsecond, and no WAIT or NOWAIT, by which an
 /// applier would give up when it meets a reader. `replaces_table`: CREATE TABLE gets an OR REPLACE.
@@ -45,18 +54,22 @@ using ddl_settings = std::map<std::string, std::string>;
 [[nodiscard]] std::string with_settings(const server_exports& names, const abi::buffer& events,
                                         const ddl_settings& settings);
 
-/// While this lives, the server takes a stored function as safe for its binary log. Its origin has checked
-/// that by its own settings and its client's privileges.
-class trusted_function {
+/// While this lives, the applier has that `account_for` the statement. And it takes a stored function as safe
+/// for the binary log, which the origin has checked by its own settings and its client's privileges.
+class origins_rights {
  public:
-  explicit trusted_function(const server_exports& names);
-  trusted_function(const trusted_function&) = delete;
-  trusted_function& operator=(const trusted_function&) = delete;
-  ~trusted_function();
+  origins_rights(const server_exports& names, const sql_text& statement,
+                 const std::optional<account>& acting);
+  origins_rights(const origins_rights&) = delete;
+  origins_rights& operator=(const origins_rights&) = delete;
+  ~origins_rights();
 
  private:
-  bool& trusts_;
-  const bool has_trusted_;
+  void act_as(const account& acting) const;
+
+  const server_exports& names_;
+  const bool lends_account_;
+  bool lends_trust_ = false;
 };
 
 }  // namespace hauberk::wsrep

@@ -92,6 +92,10 @@ bool is_to_skip(const ddl_status& plan) {
   return plan.decided == ddl_status::decision::skip || (has_failed_without_effect && !plan.has_ended_streams);
 }
 
+std::optional<account> account_in(const wire::Ddl& terms) {
+  return terms.has_user() ? std::optional(account{terms.user(), terms.host()}) : std::nullopt;
+}
+
 // A backup may have its lock already, and wait for this applier.
 void grant_to_creator(const node& at, const std::vector<std::string>& grants) {
   for (const std::string& grant : grants)
@@ -175,13 +179,13 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const auto in_server = [&] {
     if (is_ddl) at.ddl.begin_for_applier(set.at, data, set.is_compared, has_other_name_case);
     if (beside || plan) at.ddl.keep_outcome(plan.has_value());
-    std::optional<trusted_function> trust;
-    if (plan && subject_of(last_statement(data)) == ddl_subject::function) trust.emplace(at.host.names);
+    std::optional<origins_rights> rights;
+    if (plan) rights.emplace(at.host.names, last_statement(data), account_in(*set.ddl));
     const bool is_later_part = (set.flags & abi::begins) == 0;
     if (is_later_part) at.note_later_part(set.at, true);
     const int failure = at.host.apply(applier, handle, set.flags, data, set.about, is_last);
     if (is_later_part) at.note_later_part(set.at, false);
-    trust.reset();
+    rights.reset();
     const std::optional<ddl_outcome> outcome = is_ddl ? at.ddl.end() : std::nullopt;
     if (beside && failure != 0) fail_to_apply(at, set.at);
     if (beside) beside->end(failure == 0 ? outcome : std::nullopt);

@@ -14,6 +14,7 @@ TRAVELLING = (
     ("ALTER TABLE t ADD added DATETIME(6) DEFAULT NOW(6)",),
     ("SET default_storage_engine = Aria", "CREATE TABLE other (id INT)", "RENAME TABLE other TO mysql.other"),
     ("SET innodb_strict_mode = 0", "CREATE TABLE odd (id INT PRIMARY KEY) KEY_BLOCK_SIZE=3"),
+    ("ALTER USER CURRENT_USER() WITH MAX_USER_CONNECTIONS 99",),
     ("SET old_passwords = 1", "CREATE USER elder IDENTIFIED BY 'secret'"),
     ("CREATE TABLE kept (id INT PRIMARY KEY) WITH SYSTEM VERSIONING", "SET system_versioning_alter_history = KEEP",
      "SET STATEMENT max_statement_time = 60 FOR ALTER TABLE kept ADD n INT"),
@@ -23,7 +24,7 @@ REFUSED = (
     ("ALTER TABLE t ADD u UUID DEFAULT UUID()",),
     ("SET @n = 3", "ALTER TABLE t ADD n INT DEFAULT (@n)"),
     ("SET @at = '2036-01-01'", "CREATE EVENT e ON SCHEDULE AT @at DO DO 1"),
-    ("ALTER USER CURRENT_USER() WITH MAX_USER_CONNECTIONS 99",),
+    ("CREATE ROLE mine", "SET ROLE mine", "GRANT SELECT ON t TO CURRENT_ROLE"),
     ("SET old_mode = ''", "CREATE TABLE wide (t TEXT CHARSET utf8)"),
 )
 

@@ -60,8 +60,7 @@ def outvoted_files(cluster, given):
             client.query("SET SESSION wsrep_on=OFF")
             client.query("CREATE TABLE hauberk.known (other INT)")
         first.query("CREATE TABLE hauberk.known (id INT)")
-        wait("n3 says so", lambda: third.status()["local_state_comment"] == "Inconsistent", 30)
-        third.stop()
+        third.wait_end()
     with step("n3 gets a grastate.dat with the position of its tables, and comes back"):
         for file in (third.folder / "data").glob("*gvwstate.dat"):
             file.unlink()

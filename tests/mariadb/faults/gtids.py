@@ -305,4 +305,4 @@ def skipped(cluster, given):
         second.restart()
         third.restart()
     cluster.check_equal()
-    demand("both say so", all("skips the change at position" in one.log() for one in (second, third)))
+    demand("they lack the column", not second.query("SHOW COLUMNS FROM hauberk.slow LIKE 'x'"))

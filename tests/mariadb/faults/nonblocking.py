@@ -97,7 +97,7 @@ def check_closed_tables(cluster):
 def check_reasons(server):
     server.query("CREATE TABLE hauberk.small (id INT PRIMARY KEY, n INT)")
     for statements, reason in (
-            (["SET STATEMENT lock_wait_timeout = 5 FOR ALTER TABLE small FORCE"], "SET STATEMENT"),
+            (["ALTER TABLE small /*!50100 FORCE */"], "a comment like"),
             (["ALTER TABLE small ADD FOREIGN KEY (n) REFERENCES parent (id)"], "it has REFERENCES"),
             (["LOCK TABLES small WRITE", "ALTER TABLE small FORCE"], "within LOCK TABLES"),
             (["ALTER TABLE small RENAME TO smaller"], "it has RENAME"),
@@ -274,8 +274,7 @@ def nonblocking_outvoted(cluster, _):
             writers = [stack.enter_context(Writer(server)) for _ in range(4)]
             run()
             wait(f"its log says: {words}", lambda: words in server.log(), 60)
-        if server.runs():
-            server.stop()
+        server.wait_end()
         demand("it has not crashed", "got signal" not in server.log())
         server.restart()
         cluster.wait_synced(120)
@@ -289,13 +288,13 @@ def nonblocking_outvoted(cluster, _):
             client.query(SLOW_ALTER)
 
     with step("its client has set a time limit"):
-        ends_amid_writers(first, interrupt, "has failed with error 1969 here")
+        ends_amid_writers(first, interrupt, "1969 here")
     with step("its rows differ"):
         with third.connect() as client:
             client.query("SET wsrep_on = OFF")
             client.query("UPDATE hauberk.slow SET n = 2 WHERE id = 300")
         unique = "ALTER TABLE slow ADD UNIQUE (n), ALGORITHM=COPY"
-        ends_amid_writers(third, lambda: send(first, unique).result(), "Inconsistency detected")
+        ends_amid_writers(third, lambda: send(first, unique).result(), "1062 here")
 
 
 @fault("nonblocking-joiner", "a server gets its SST while two others send one ALTER after the other",

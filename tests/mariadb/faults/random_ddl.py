@@ -22,6 +22,9 @@ STATE_QUERIES = (
     "SELECT host, db, user, table_name, column_name, column_priv FROM mysql.columns_priv",
     "SELECT host, db, user, routine_name, proc_priv FROM mysql.procs_priv",
     "SELECT * FROM mysql.roles_mapping",
+    "SELECT host, user, proxied_host, proxied_user, with_grant FROM mysql.proxies_priv",
+    "SELECT server_name, host FROM mysql.servers",
+    "SELECT * FROM mysql.plugin",
 )
 
 

@@ -82,6 +82,9 @@ class Statements:
         columns = self.any(*["(id INT PRIMARY KEY, n INT, at DATETIME)"] * 5, "(id INT, id INT)", f"LIKE {self.table()}",
                            "(id INT PRIMARY KEY, n INT, at TIMESTAMP DEFAULT '2020-06-01 12:00:00')",
                            "(id INT PRIMARY KEY, n INT, at DATETIME) PARTITION BY HASH (id) PARTITIONS 2")
+        partitions = self.any("PARTITION BY HASH (id) PARTITIONS 2", "REMOVE PARTITIONING", "ADD PARTITION PARTITIONS 1",
+                              "TRUNCATE PARTITION p0", "COALESCE PARTITION 1", "REBUILD PARTITION p1",
+                              f"EXCHANGE PARTITION p0 WITH TABLE {self.table()}")
         wait = self.maybe(self.any("NOWAIT", "WAIT 1"), 10)
         return self.any(
             *[f"{self.create('TABLE', self.table())} {columns}"] * 3,
@@ -89,7 +92,8 @@ class Statements:
             self.drop("TABLE", self.several(self.table)), f"TRUNCATE {self.table()} {wait}",
             f"RENAME TABLE {self.several(lambda: self.table() + ' TO ' + self.table())}",
             f"{self.create('INDEX', 'k0')} ON {self.table()} ({self.column()}) {wait}",
-            f"{self.any('OPTIMIZE', 'ANALYZE')} TABLE {self.several(self.table)}")
+            f"ALTER TABLE {self.table()} {partitions}",
+            f"{self.any('OPTIMIZE', 'ANALYZE', 'REPAIR')} TABLE {self.several(self.table)}")
 
     def of_programs(self):
         at = self.any("EVERY 1 DAY STARTS '2035-01-01 10:00'", "AT NOW() + INTERVAL 9 YEAR", "AT @later", "EVERY 0 DAY")
@@ -100,7 +104,6 @@ class Statements:
             f"{self.create(self.definer() + ' FUNCTION', self.name('f'))}() RETURNS INT {self.maybe('DETERMINISTIC', 50)}"
             f" RETURN {self.chance.randrange(9)}",
             f"{self.create(self.definer() + ' PROCEDURE', self.name('p'))}() DO {self.chance.randrange(9)}",
-            f"ALTER FUNCTION {self.name('f')} {self.any('MODIFIES SQL DATA', 'SQL SECURITY INVOKER')}",
             self.drop("FUNCTION", self.name("f")), self.drop("PROCEDURE", self.name("p")),
             f"{self.create(self.definer() + ' TRIGGER', self.name('g'))} BEFORE UPDATE ON {self.table()} FOR EACH ROW DO 1",
             self.drop("TRIGGER", self.name("g")),
@@ -109,6 +112,8 @@ class Statements:
             f"{self.create('SEQUENCE', self.name('s'))} START WITH {self.any(1, 5, -1)}",
             self.drop("SEQUENCE", self.several(lambda: self.name("s"))),
             f"ALTER DATABASE {database} COLLATE {self.any('latin1_bin', 'utf8mb4_bin', 'nonsense')}",
+            self.any(f"{self.create('SERVER', 'far')} FOREIGN DATA WRAPPER mysql OPTIONS (HOST 'far')", "DROP SERVER far",
+                     "INSTALL SONAME 'simple_password_check'", "UNINSTALL SONAME 'simple_password_check'", "FLUSH PRIVILEGES"),
             self.any("DROP DATABASE d1", "CREATE OR REPLACE DATABASE d1", "CREATE DATABASE d1", "CREATE DATABASE d1"))
 
     def of_accounts(self):
@@ -117,7 +122,7 @@ class Statements:
         rights = self.any("SELECT ON d0.*", "INSERT, UPDATE ON d0.*", f"SELECT ON {self.table()}", "EXECUTE ON FUNCTION f0",
                           f"UPDATE (n), SELECT (id, c0) ON {self.table()}")
         password = self.maybe(self.any("IDENTIFIED BY 'secret'", "IDENTIFIED BY PASSWORD 'short'", "IDENTIFIED VIA nonsense"), 50)
-        role = self.any("r0", "r1")
+        role, proxied = self.any("r0", "r1"), self.any("''@''", "``@`%`", "app@localhost", "u0", "'u1'@10.0.0.1", "CURRENT_USER")
         return self.any(
             *[self.create("USER", self.several(lambda: f"{self.user()} {password}"))] * 2,
             self.drop("USER", self.several(self.user)),
@@ -126,6 +131,7 @@ class Statements:
             f"SET PASSWORD FOR {self.user()} = PASSWORD('{self.chance.randrange(9)}')",
             self.create("ROLE", role), self.drop("ROLE", role), f"SET DEFAULT ROLE {role} FOR {self.user()}",
             *[f"GRANT {rights} TO {self.several(grantee).replace('CURRENT_USER', self.user())}"] * 2,
+            f"GRANT PROXY ON {proxied} TO {self.several(self.user)}", f"REVOKE PROXY ON {proxied} FROM {self.user()}",
             f"GRANT {role} TO {self.several(grantee)}", f"REVOKE {role} FROM {self.several(self.user)}",
             f"REVOKE {rights} FROM {self.several(self.user)}", f"REVOKE ALL, GRANT OPTION FROM {self.several(self.user)}")
 

@@ -60,13 +60,13 @@ TEST_F(PortableDdl, OnlyTheDefaultOfANewColumnIsVolatile) {
 TEST_F(PortableDdl, WhatDoesNotTravelIsRefused) {
   for (const char* statement :
        {"ALTER TABLE t ADD a INT DEFAULT ?", "CREATE DEFINER=a@b EVENT e ON SCHEDULE AT @t DO DO 1",
-        "SET STATEMENT time_zone = @z FOR ALTER TABLE t FORCE", "ALTER USER CURRENT_USER() ACCOUNT LOCK",
-        "REVOKE ALL, GRANT OPTION FROM CURRENT_USER", "GRANT SELECT ON d.* TO a, b IDENTIFIED BY 'x'"})
+        "SET STATEMENT time_zone = @z FOR ALTER TABLE t FORCE", "GRANT r TO CURRENT_ROLE",
+        "GRANT SELECT ON d.* TO a, b IDENTIFIED BY 'x'"})
     EXPECT_NE(why_not_portable(names, {statement}), "") << statement;
   for (const char* statement :
        {"ALTER TABLE t COMMENT '?'", "CREATE DEFINER=a@b EVENT e ON SCHEDULE EVERY 1 DAY DO SET @a = RAND()",
         "SET STATEMENT old_passwords = 0 FOR CREATE USER a@b", "GRANT SELECT ON d.* TO CURRENT_USER, a",
-        "CREATE ROLE r WITH ADMIN CURRENT_USER", "CREATE FUNCTION f() RETURNS TEXT RETURN CURRENT_USER"})
+        "CREATE ROLE r WITH ADMIN CURRENT_ROLE", "CREATE FUNCTION f() RETURNS TEXT RETURN CURRENT_USER"})
     EXPECT_EQ(why_not_portable(names, {statement}), "") << statement;
 }
 

@@ -33,6 +33,10 @@ void* mariadb::find_symbol(const std::string& name) {
       {"_Z21tablename_to_filenamePKcPcm", address_of(+[](const char* name, char* into, std::size_t room) {
          return static_cast<unsigned>(std::string_view(name).copy(into, room));
        })},
+      {"thd_priv_user",
+       address_of(+[](void* /*session*/, std::size_t* /*size*/) -> char* { return nullptr; })},
+      {"thd_priv_host",
+       address_of(+[](void* /*session*/, std::size_t* /*size*/) -> char* { return nullptr; })},
       {"trust_function_creators", &trusts_functions_},
       {"wsrep_ignore_apply_errors", &store_.ignored_errors},
       {"use_slave_mask", &skips_errors_},
