@@ -80,12 +80,18 @@ void tell_client(const server_exports& names, const std::string& error) {
 }
 
 bool may_send(const server_exports& names, const sql_text& statement, std::span<const abi::key> keys) {
-  const std::string why =
-      drops_system_table(names, statement, keys)
-          ? "The system tables in the database mysql cannot be dropped: their restored rows would not be "
-            "replicated. Make the dump with --ignore-database=mysql --system=users --insert-ignore, or see "
-            "'Restore a dump' in Hauberk's manual"
-          : why_not_portable(names, statement);
+  std::string why = why_not_portable(names, statement);
+  if (drops_system_table(names, statement, keys))
+    why =
+        "The system tables in the database mysql cannot be dropped: their restored rows would not be "
+        "replicated. Make the dump with --ignore-database=mysql --system=users --insert-ignore, or see "
+        "'Restore a dump' in Hauberk's manual";
+  const auto is_temporary = [&](const table_name& name) { return has_temporary_table(names, name); };
+  const bool renames_several = renames_tables(statement) && !ddl_kind::of(statement).renames_one_table;
+  if (renames_several && std::ranges::any_of(names_of(keys), is_temporary))
+    why =
+        "The other servers of the cluster do not have temporary tables. Rename each in a statement of its "
+        "own";
   if (!why.empty()) tell_client(names, why);
   return why.empty();
 }

@@ -80,6 +80,16 @@ bool may_have_signs_in_letters(const server_exports& names) {
   return name != nullptr && std::ranges::count(character_sets, static_cast<const char*>(name)) != 0;
 }
 
+// The server's key for one has both names, each with a zero, and the lower four bytes of two ids.
+bool has_temporary_table(const server_exports& names, const table_name& table) {
+  std::string key = table.database + '\0' + table.table + '\0';
+  for (const char* const id : {"server_id", "pseudo_thread_id"}) {
+    const void* const value = names.value(names.variable(id), names.own_session());
+    if (value != nullptr) key.append(static_cast<const char*>(value), 4);
+  }
+  return names.ddl.find_temporary(names.own_session(), key.data(), key.size()) != nullptr;
+}
+
 bool has_time_limit(const server_exports& names) {
   const void* const seconds = names.value(names.variable("max_statement_time"), names.own_session());
   return seconds != nullptr && *static_cast<const double*>(seconds) > 0;

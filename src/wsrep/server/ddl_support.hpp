@@ -22,6 +22,8 @@ namespace hauberk::wsrep {
 [[nodiscard]] bool has_table_locks(const server_exports& names);
 /// In its character set, the second byte of a letter can be a backslash or a quote.
 [[nodiscard]] bool may_have_signs_in_letters(const server_exports& names);
+/// It has a temporary table of that name.
+[[nodiscard]] bool has_temporary_table(const server_exports& names, const table_name& table);
 /// It has a `max_statement_time`.
 [[nodiscard]] bool has_time_limit(const server_exports& names);
 

@@ -57,6 +57,7 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   need(ddl.add_warning, "_Z12push_warningP3THDN21Sql_state_errno_level18enum_warning_levelEjPKc", refusals);
   need(ddl.lacks_privilege, "_Z19check_global_accessP3THD11privilege_tb", refusals);
   need(ddl.spell_file_name, "_Z21tablename_to_filenamePKcPcm", refusals);
+  need(ddl.find_temporary, "_ZN3THD20find_tmp_table_shareEPKcm", refusals);
   need(ddl.user_of, "thd_priv_user", refusals);
   need(ddl.host_of, "thd_priv_host", refusals);
   need(ddl.trusts_functions, "trust_function_creators", refusals);

@@ -73,6 +73,7 @@ struct ddl_exports {
   void (*add_warning)(void* session, int level, unsigned code, const char* text) = nullptr;
   bool (*lacks_privilege)(void* session, std::uint64_t privilege, bool is_silent) = nullptr;
   unsigned (*spell_file_name)(const char* name, char* into, std::size_t room) = nullptr;
+  const void* (*find_temporary)(void* session, const char* key, std::size_t size) = nullptr;
   // The account of a session, in arrays of more than 250 bytes.
   char* (*user_of)(void* session, std::size_t* size) = nullptr;
   char* (*host_of)(void* session, std::size_t* size) = nullptr;

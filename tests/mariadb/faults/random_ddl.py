@@ -8,7 +8,7 @@ import writer
 from client import Lost, SqlError
 from faults import fault
 from faults.random_statements import ACCOUNTS, SETUP, Statements
-from steps import demand, step, wait
+from steps import Failed, demand, step, wait
 
 OURS = "IN ('d0', 'd1')"
 STATE_QUERIES = (
@@ -85,12 +85,12 @@ class Trial:
                     stream.query(statement)
                 self.stream = stream
             else:
-                self.chance.choice(self.present()).query(insert)
+                self.chance.choice(self.present()).query(f"SET STATEMENT innodb_lock_wait_timeout = 1 FOR {insert}")
 
     def run(self, origin, account, statement):
         """Its error, or None."""
         with origin.connect(user=account) as client:
-            for preparation in ("SET wsrep_sync_wait = 15", "USE d0", *statement.before):
+            for preparation in ("SET wsrep_sync_wait = 15, lock_wait_timeout = 1", "USE d0", *statement.before):
                 with contextlib.suppress(SqlError):
                     client.query(preparation)
             try:
@@ -114,7 +114,11 @@ class Trial:
         origin, account, statement = self.chance.choice(self.present()), self.chance.choice(ACCOUNTS), self.statements.next()
         what = f"{account} at {origin.name}: {'; '.join([*statement.before, statement.text])}"
         present = self.present()
-        error = self.run(origin, account, statement)
+        try:
+            error = self.run(origin, account, statement)
+        except Lost as lost:
+            waits = [server.query("SHOW PROCESSLIST") for server in present if server.runs()]
+            raise Failed(f"{what} is not answered: {lost}; {waits}") from None
         self.counts["errors" if error else "successes"] += 1
         states = self.states()
         left = [server for server in present if server not in states]

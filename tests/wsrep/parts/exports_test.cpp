@@ -45,9 +45,9 @@ TEST(ServerExports, EachMissingNameStopsTheStartOrIsOneLine) {
   EXPECT_THAT(needed,
               testing::UnorderedElementsAre(
                   "opt_bin_log", "_current_thd", "thd_kill_level", "thd_get_error_number", "wsrep_gtid_mode",
-                  "my_message", "thd_priv_user", "thd_priv_host", "trust_function_creators",
-                  testing::HasSubstr("push_warning"), testing::HasSubstr("check_global_access"),
-                  testing::HasSubstr("tablename_to_filename")));
+                  "my_message", "thd_priv_user", "thd_priv_host", testing::HasSubstr("find_tmp_table_share"),
+                  "trust_function_creators", testing::HasSubstr("push_warning"),
+                  testing::HasSubstr("check_global_access"), testing::HasSubstr("tablename_to_filename")));
 }
 
 TEST(ServerExports, OfAWholeServerNothingIsSaid) {

@@ -37,6 +37,10 @@ void* mariadb::find_symbol(const std::string& name) {
        address_of(+[](void* /*session*/, std::size_t* /*size*/) -> char* { return nullptr; })},
       {"thd_priv_host",
        address_of(+[](void* /*session*/, std::size_t* /*size*/) -> char* { return nullptr; })},
+      {"_ZN3THD20find_tmp_table_shareEPKcm",
+       address_of(+[](void* /*session*/, const char* /*key*/, std::size_t /*size*/) -> const void* {
+         return nullptr;
+       })},
       {"trust_function_creators", &trusts_functions_},
       {"wsrep_ignore_apply_errors", &store_.ignored_errors},
       {"use_slave_mask", &skips_errors_},
