@@ -241,7 +241,7 @@ bool ddl_origin::decide(ddl_outcome& outcome) {
   const std::string replacement = has_failed && has_effect == true ? drop_of_replaced(statement_) : "";
   if (!replacement.empty()) outcome = {};
   wire::DdlVote vote = result_vote(outcome, has_ended_streams);
-  vote.set_replacement(replacement);
+  vote.set_replacement(has_failed ? replacement : with_kept_view_options(names_, statement_));
   if (!has_failed)
     for (const std::string& grant : grants_to_creator(names_, statement_)) vote.add_grants(grant);
   if (has_effect != true && !has_ended_streams) vote.set_kind(wire::DdlVote::SKIP);

@@ -203,7 +203,8 @@ void ddl_votes::name_if_outvoted(position_t change, const statement& ddl, const 
     common_.say(
         log_level::info,
         fmt::format("{} leaves the group, since its data differ from the others': the DDL at position "
-                    "{} has {} there, and {} in the cluster",
+                    "{} has {} there, and {} in the cluster. Start it again unless it does so by itself, and "
+                    "it takes an SST",
                     servers_.at(server), change, result.text(), ddl.status.verdict.text()));
 }
 

@@ -40,13 +40,6 @@ bool is_single_drop(sql_words words) {
   return drops == 1 && words.is_at_end();
 }
 
-table_name take_qualified_name(sql_words& words, const sql_text& statement) {
-  table_name name{std::string(statement.database), words.take_identifier()};
-  if (!name.table.empty() && words.take({"."}))
-    name.database = std::exchange(name.table, words.take_identifier());
-  return name;
-}
-
 /// Stops at the word that says what kind of object is meant. A DEFINER before it may have any name.
 void seek_object(sql_words& words) {
   while (!words.is_at_end() &&
@@ -59,6 +52,22 @@ void seek_object(sql_words& words) {
 }
 
 }  // namespace
+
+table_name take_qualified_name(sql_words& words, const sql_text& statement) {
+  table_name name{std::string(statement.database), words.take_identifier()};
+  if (!name.table.empty() && words.take({"."}))
+    name.database = std::exchange(name.table, words.take_identifier());
+  return name;
+}
+
+std::string quoted_name(const table_name& name) {
+  const auto in_backquotes = [](std::string_view part) {
+    std::string text = "`";
+    for (const char letter : part) text.append(letter == '`' ? 2 : 1, letter);
+    return text + "`";
+  };
+  return in_backquotes(name.database) + "." + in_backquotes(name.table);
+}
 
 ddl_subject subject_of(const sql_text& statement) {
   sql_words words = sql_words::behind_settings(statement);

@@ -37,6 +37,11 @@ struct table_name {
   auto operator<=>(const table_name&) const = default;
 };
 
+/// Its database is the default one unless it names another.
+[[nodiscard]] table_name take_qualified_name(sql_words& words, const sql_text& statement);
+/// For SQL.
+[[nodiscard]] std::string quoted_name(const table_name& name);
+
 /// Passes all before the table's name in ALTER TABLE, CREATE INDEX, DROP INDEX or OPTIMIZE of one table.
 /// False for another kind of statement.
 [[nodiscard]] bool take_up_to_table(sql_words& words);

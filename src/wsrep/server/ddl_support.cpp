@@ -10,15 +10,6 @@
 #include "wsrep/server/local_session.hpp"
 
 namespace hauberk::wsrep {
-namespace {
-
-std::string in_backquotes(std::string_view name) {
-  std::string made = "`";
-  for (const char one : name) made.append(one == '`' ? 2 : 1, one);
-  return made + "`";
-}
-
-}  // namespace
 
 // The calling thread has a session already, so another one asks.
 std::optional<std::vector<std::string>> values_of(const server_exports& names, const std::string& query) {
@@ -96,9 +87,8 @@ bool has_time_limit(const server_exports& names) {
 }
 
 std::optional<bool> has_rows(const server_exports& names, const table_name& table) {
-  const auto found =
-      values_of(names, "SET STATEMENT lock_wait_timeout=1 FOR SELECT 1 FROM " +
-                           in_backquotes(table.database) + "." + in_backquotes(table.table) + " LIMIT 1");
+  const auto found = values_of(
+      names, "SET STATEMENT lock_wait_timeout=1 FOR SELECT 1 FROM " + quoted_name(table) + " LIMIT 1");
   return found ? std::optional(!found->empty()) : std::nullopt;
 }
 

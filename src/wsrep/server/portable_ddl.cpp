@@ -257,6 +257,24 @@ std::vector<std::string> grants_to_creator(const server_exports& names, const sq
   return values_of(names, query).value_or(std::vector<std::string>());
 }
 
+std::string with_kept_view_options(const server_exports& names, const sql_text& statement) {
+  sql_words words(statement);
+  if (subject_of(statement) != ddl_subject::view || !words.take({"ALTER"}) || !words.seek({"VIEW"}))
+    return {};
+  const std::string_view rest = statement.text.substr(statement.offset_of(words.as_written()));
+  words.advance();
+  const auto shown = values_of(names, "SET STATEMENT lock_wait_timeout=5 FOR SHOW CREATE VIEW " +
+                                          quoted_name(take_qualified_name(words, statement)));
+  if (!shown || shown->size() < 2) return {};
+  const sql_text definition{shown->at(1)};
+  sql_words options(definition);
+  options.take({"CREATE"});
+  const std::size_t begin = definition.offset_of(options.as_written());
+  options.seek({"VIEW"});
+  return fmt::format("ALTER {}{}",
+                     definition.text.substr(begin, definition.offset_of(options.as_written()) - begin), rest);
+}
+
 // Of two SET STATEMENT only the inner one counts, and in one list the last value.
 std::string with_settings(const server_exports& names, const abi::buffer& events,
                           const ddl_settings& settings) {

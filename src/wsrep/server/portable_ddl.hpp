@@ -47,6 +47,10 @@ struct account {
 [[nodiscard]] std::vector<std::string> grants_to_creator(const server_exports& names,
                                                          const sql_text& statement);
 
+/// ALTER VIEW keeps the options that it does not name, but MariaDB sends it with their defaults and the
+/// client as its definer. This is the statement with the view's true options. Empty for any other one.
+[[nodiscard]] std::string with_kept_view_options(const server_exports& names, const sql_text& statement);
+
 // ---- on an applier's thread ----
 
 /// The events with a SET STATEMENT for those settings that this session has otherwise, and with no limit of
