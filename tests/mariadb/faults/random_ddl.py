@@ -10,9 +10,9 @@ from faults import fault
 from faults.random_statements import ACCOUNTS, SETUP, Statements
 from steps import Failed, demand, step, wait
 
+OUTVOTED = "Inconsistency detected"
 OURS = "IN ('d0', 'd1')"
 STATE_QUERIES = (
-    f"SELECT schema_name, default_collation_name FROM information_schema.schemata WHERE schema_name {OURS}",
     f"SELECT trigger_schema, trigger_name, event_object_table, definer FROM information_schema.triggers WHERE trigger_schema {OURS}",
     f"SELECT db, name, type, body, definer, security_type, sql_data_access, sql_mode FROM mysql.proc WHERE db {OURS}",
     "SELECT db, name, definer, execute_at, starts, time_zone FROM mysql.event",
@@ -28,9 +28,11 @@ STATE_QUERIES = (
 )
 
 
-def state_of(client):
+def state_of(server, client):
     """The definitions and accounts, and the rows."""
     schema, rows = {row for query in STATE_QUERIES for row in client.query(query)}, set()
+    # A DROP DATABASE that fails removes this file, and leaves its content in the server's cache.
+    schema |= {(path.parent.name, path.read_text()) for path in server.folder.glob("data/d[01]/db.opt")}
     for database, table, kind in client.query(
             f"SELECT table_schema, table_name, table_type FROM information_schema.tables WHERE table_schema {OURS}"):
         with contextlib.suppress(SqlError):  # a view may have lost its table
@@ -48,6 +50,7 @@ class Trial:
         self.away, self.restarter = None, None
         self.stream = None
         self.schema = None
+        self.has_met_foreign_key = False
 
     def present(self):
         if self.restarter and not self.restarter.is_alive():
@@ -59,8 +62,13 @@ class Trial:
         def work():
             end()
             server.restart()
+            wait(f"{server.name} is back", lambda: server.is_synced() or server.log().count(OUTVOTED) > count, 120)
+            if not server.is_synced() and self.has_met_foreign_key:  # it had not opened the child, as the manual says
+                server.kill()
+                server.restart()
             server.wait_synced(patience=120)
         self.finish_restart()
+        count, self.has_met_foreign_key = server.log().count(OUTVOTED), False
         self.away, self.restarter = server, threading.Thread(target=work)
         self.restarter.start()
 
@@ -107,7 +115,7 @@ class Trial:
                 client.query("SET wsrep_sync_wait = 1")
                 client.query("SELECT 1 FROM local.other")
                 client.query("SET wsrep_sync_wait = 0")
-                found[server] = state_of(client)
+                found[server] = state_of(server, client)
         return found
 
     def take_step(self):
@@ -120,6 +128,7 @@ class Trial:
             waits = [server.query("SHOW PROCESSLIST") for server in present if server.runs()]
             raise Failed(f"{what} is not answered: {lost}; {waits}") from None
         self.counts["errors" if error else "successes"] += 1
+        self.has_met_foreign_key |= error is not None and error.code == 1451
         states = self.states()
         left = [server for server in present if server not in states]
         may_end_stream = self.stream is not None and error is not None and error.code == 1969
@@ -134,7 +143,7 @@ class Trial:
         self.schema = schema
         for server in left:
             self.counts["repairs"] += 1
-            wait(f"{server.name} has said why it left", lambda: "Inconsistency detected" in server.log())
+            wait(f"{server.name} has said why it left", lambda: OUTVOTED in server.log())
             self.restart(server, server.kill)
             self.finish_restart()
 
