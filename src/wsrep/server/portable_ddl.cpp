@@ -108,6 +108,17 @@ bool may_grant_in_part(const server_exports& names, const sql_text& statement) {
   return may_create && names.ddl.lacks_privilege(names.own_session(), create_user, true);
 }
 
+/// The first account without a password that a server's process creates fixes the plugin of all later ones.
+bool may_choose_old_plugin(const server_exports& names, const sql_text& statement) {
+  const void* const variable = names.variable("old_passwords");
+  const auto is_on = [](const void* flag) { return flag != nullptr && *static_cast<const bool*>(flag); };
+  const bool is_sessions_choice = is_on(names.value(variable, names.own_session())) && !is_on(names.value(variable));
+  sql_words words = sql_words::behind_settings(statement);
+  const bool may_create = subject_of(statement) == ddl_subject::account &&
+                          (words.is({"GRANT"}) ? words.take_through({"TO"}) : words.is({"CREATE"}));
+  return is_sessions_choice && may_create && (words.has_list() || !words.has({"IDENTIFIED"}));
+}
+
 /// Of GRANT PROXY or REVOKE PROXY. A host without quotes may have dots.
 std::optional<account> proxied_account(const sql_text& statement) {
   sql_words words = sql_words::behind_settings(statement);
@@ -180,6 +191,9 @@ std::string why_not_portable(const server_exports& names, const sql_text& statem
   if (may_grant_in_part(names, statement))
     return "In a cluster, a GRANT that may create several accounts needs the privilege CREATE USER. Grant to "
            "one account at a time";
+  if (may_choose_old_plugin(names, statement))
+    return "With this session's old_passwords, the servers of the cluster may give an account without a "
+           "password different plugins. Name one account and its password, or set old_passwords=0";
   if (words.has({"UTF8", "UTF8_BIN", "UTF8_GENERAL_CI", "UTF8_UNICODE_CI"}) && has_own_meaning_of_utf8(names))
     return "With this session's old_mode, utf8 has another meaning than at the other servers of the cluster. "
            "Write utf8mb3 or utf8mb4";

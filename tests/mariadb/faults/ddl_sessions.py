@@ -25,6 +25,7 @@ REFUSED = (
     ("SET @n = 3", "ALTER TABLE t ADD n INT DEFAULT (@n)"),
     ("SET @at = '2036-01-01'", "CREATE EVENT e ON SCHEDULE AT @at DO DO 1"),
     ("CREATE ROLE mine", "SET ROLE mine", "GRANT SELECT ON t TO CURRENT_ROLE"),
+    ("SET old_passwords = 1", "CREATE USER plain"),
     ("SET old_mode = ''", "CREATE TABLE wide (t TEXT CHARSET utf8)"),
 )
 

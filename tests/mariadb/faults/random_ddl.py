@@ -50,6 +50,7 @@ class Trial:
         self.away, self.restarter = None, None
         self.stream = None
         self.schema = None
+        self.told = []
         self.has_met_foreign_key = False
 
     def present(self):
@@ -128,6 +129,7 @@ class Trial:
             waits = [server.query("SHOW PROCESSLIST") for server in present if server.runs()]
             raise Failed(f"{what} is not answered: {lost}; {waits}") from None
         self.counts["errors" if error else "successes"] += 1
+        self.told.append(f"{what}; {error}; away: {self.away and self.away.name}")
         self.has_met_foreign_key |= error is not None and error.code == 1451
         states = self.states()
         left = [server for server in present if server not in states]
@@ -136,8 +138,9 @@ class Trial:
                not left or (len(left) == 1 and (statement.is_large_key or may_end_stream)))
         (schema, rows), *others = states.values()
         for other_schema, other_rows in others:
-            demand(f"the servers are equal after {what}; {error}: {(schema ^ other_schema) | (rows ^ other_rows)}",
-                   (schema, rows) == (other_schema, other_rows))
+            if (schema, rows) != (other_schema, other_rows):
+                print(*self.told, sep="\n")
+                raise Failed(f"the servers differ after {what}; {error}: {(schema ^ other_schema) | (rows ^ other_rows)}")
         if error and origin in left:
             demand(f"{what} has no effect after {error}", schema == self.schema)
         self.schema = schema
