@@ -34,11 +34,12 @@ find_package(Threads REQUIRED)
 find_package(Boost 1.74 REQUIRED)
 find_package(OpenSSL 3.0 REQUIRED)
 find_package(Protobuf REQUIRED)
+find_path(HAUBERK_UTFCPP utf8cpp/utf8.h REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(HAUBERK_LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(HAUBERK_ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(HAUBERK_FMT REQUIRED fmt>=9)  # only its headers: src/base/format.cpp compiles them
-include_directories(SYSTEM ${HAUBERK_FMT_INCLUDE_DIRS})
+include_directories(SYSTEM ${HAUBERK_FMT_INCLUDE_DIRS} ${HAUBERK_UTFCPP})
 
 # Floor by floor, lowest first. `LIBS` are the only foreign libraries that a room may include.
 hauberk_room(base FACE error.hpp export.hpp log.hpp result.hpp types.hpp)
@@ -69,6 +70,9 @@ include(cmake/install.cmake)
 
 if(HAUBERK_TOOL OR HAUBERK_WSREP)
   include(cmake/commit.cmake)
+endif()
+if(HAUBERK_TOOL OR HAUBERK_WSREP)
+  hauberk_proto(wsrep)
 endif()
 if(HAUBERK_TOOL)
   add_subdirectory(src/tool)

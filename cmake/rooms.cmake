@@ -58,14 +58,15 @@ function(hauberk_room NAME)
   set_target_properties(${target} PROPERTIES HAUBERK_SEES "${sees}")
   hauberk_unite(${target})
   if(ARG_PROTO)
-    hauberk_proto(${target} hauberk)
+    hauberk_proto(hauberk)
+    target_link_libraries(${target} PRIVATE hauberk_proto_hauberk)
   endif()
   set(HAUBERK_ROOMS ${HAUBERK_ROOMS} ${NAME} CACHE INTERNAL "")
 endfunction()
 
 # Generated protobuf code of proto/STEM.proto is compiled apart from ours: it does not have to please our warnings. It
 # lies in `proto/` below its include path, so that ours reads `#include "proto/STEM.pb.h"`.
-function(hauberk_proto TARGET STEM)
+function(hauberk_proto STEM)
   set(file ${PROJECT_SOURCE_DIR}/proto/${STEM}.proto)
   set(out ${PROJECT_BINARY_DIR}/generated)
   file(MAKE_DIRECTORY ${out}/proto)
@@ -77,7 +78,6 @@ function(hauberk_proto TARGET STEM)
   target_include_directories(${made} SYSTEM PUBLIC $<BUILD_INTERFACE:${out}>)
   target_link_libraries(${made} PRIVATE hauberk_paths PUBLIC protobuf::libprotobuf-lite)
   set_target_properties(${made} PROPERTIES CXX_VISIBILITY_PRESET hidden VISIBILITY_INLINES_HIDDEN ON)
-  target_link_libraries(${TARGET} PRIVATE ${made})
 endfunction()
 
 # All rooms in one library: `hauberk_static`, and from the same objects `hauberk_shared`, which exports what

@@ -2,7 +2,7 @@
 # and an end that leaves nothing behind. `prepare PROGRAM` comes first.
 #
 # HAUBERK=/path/to/hauberk and PROGRAM=/path/to/the/example name the programs. Otherwise they are built first, into
-# build/demo.
+# build/release.
 set -euo pipefail
 export LC_ALL=C
 . "$(dirname "${BASH_SOURCE[0]}")/ports.sh"
@@ -26,11 +26,11 @@ prepare() {  # PROGRAM
   local root
   root=$(dirname "${BASH_SOURCE[0]}")/..
   if [ -z "${HAUBERK:-}" ] || [ -z "${PROGRAM:-}" ]; then
-    echo "== building build/demo (the first time takes 3 to 8 minutes)"
-    "$root/cmake/build.sh" demo -- hauberk_tool "$1"
+    echo "== building build/release (the first time takes 5 to 12 minutes)"
+    "$root/cmake/build.sh" release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_tool "$1"
   fi
-  hauberk=$(realpath -e -- "${HAUBERK:-$root/build/demo/bin/hauberk}")
-  program=$(realpath -e -- "${PROGRAM:-$root/build/demo/bin/$1}")
+  hauberk=$(realpath -e -- "${HAUBERK:-$root/build/release/bin/hauberk}")
+  program=$(realpath -e -- "${PROGRAM:-$root/build/release/bin/$1}")
   work=$(mktemp -d)
   trap cleanup EXIT
   trap 'exit 130' INT

@@ -5,7 +5,7 @@
 #   examples/three_nodes.sh [--input FILE]     default input: this machine's package database
 #   examples/three_nodes.sh --interactive      leaves three prompts running: type lines, watch them arrive
 #
-# Installs what is missing and builds build/demo first (HAUBERK=/path/to/hauberk uses that one instead).
+# Installs what is missing and builds build/release first (HAUBERK=/path/to/hauberk uses that one instead).
 # Everything lies in one temporary folder, and everything that was started is ended, however this ends.
 set -euo pipefail
 export LC_ALL=C
@@ -92,10 +92,10 @@ fail() {
 # ---- the tool ----
 
 if [ -z "${HAUBERK:-}" ]; then
-  echo "== building build/demo (the first time takes 3 to 8 minutes)"
+  echo "== building build/release (the first time takes 5 to 12 minutes)"
   "$here/../cmake/install-deps.sh" --only tool openssl
-  "$here/../cmake/build.sh" demo -- hauberk_tool
-  HAUBERK=$here/../build/demo/bin/hauberk
+  "$here/../cmake/build.sh" release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_tool
+  HAUBERK=$here/../build/release/bin/hauberk
 fi
 HAUBERK=$(realpath -e -- "$HAUBERK")
 

@@ -104,28 +104,18 @@ report() {
   python3 -B bench/report/check.py --programs build/release/bench --overlap
 }
 
-# The monitor's alert rules, and its page in a browser while a group suffers. One group runs an older commit.
-monitor() {
-  local older
-  older=$(tests/upgrade/older.sh 1f13ede)
-  HAUBERK_OLDER=$older/bin/hauberk with_tool tests/monitor/run.sh
-}
+# The monitor's alert rules, and its page in a browser while a group suffers.
+monitor() { with_tool tests/monitor/run.sh; }
 
 # Servers change from the provider of that commit to this one: in order, after crashes, and amid random faults.
 upgrade_servers() {  # COMMIT
-  local older name without=()
+  local older name
   older=$(tests/upgrade/older.sh "$1")/libhauberk_wsrep.so
   release hauberk_wsrep hauberk_tool
   for name in mixed older-folders; do tests/mariadb/run.sh fault $name $provider --older "$older"; done
   servers machines --only upgrade --older "$older"
-  # docs/upgrading.md: no bulk inserts while that provider accepts writes.
-  [ "$1" != 1f13ede ] || without=(--without bulk)
-  servers chaos --older "$older" --rounds 12 --cluster-rounds 6 "${without[@]}"
-  if git cat-file -e "$1:src/replica/durable" 2>/dev/null; then
-    servers chaos --older "$older" --rounds 12 --cluster-rounds 6 --durable
-  else
-    servers durable upgrade --older "$older"
-  fi
+  servers chaos --older "$older" --rounds 12 --cluster-rounds 6
+  servers chaos --older "$older" --rounds 12 --cluster-rounds 6 --durable
 }
 
 faults() {  # K/N
@@ -212,7 +202,7 @@ step prometheus "with_tool tests/monitor/prometheus.sh"
 step monitor monitor
 while read -r commit; do
   step "upgrade-$commit-nodes" "with_tool tests/upgrade/run.sh $commit"
-  ! git cat-file -e "$commit:src/wsrep" 2>/dev/null || step "upgrade-$commit-servers" "upgrade_servers $commit"
+  step "upgrade-$commit-servers" "upgrade_servers $commit"
 done < <(grep -v '^#' tests/upgrade/released)
 shares mariadb-faults 8 faults
 for part in cuts durable machines switch tools options; do step mariadb-$part "servers $part"; done

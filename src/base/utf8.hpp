@@ -6,7 +6,7 @@
 
 namespace hauberk::base {
 
-/// `text` with U+FFFD in the place of each sequence that is no UTF-8, as the JSON of the tool has it, too.
+/// `text` with U+FFFD in the place of each sequence that is no UTF-8.
 [[nodiscard]] std::string as_utf8(std::string_view text);
 
 }  // namespace hauberk::base

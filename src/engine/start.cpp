@@ -78,8 +78,8 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
       broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
       streams_(
           settings, strand, submissions, connections_, [this](item one) { offer(std::move(one)); },
-          [this](stream_links::stream_ptr to, const recovered_position& behind, std::uint32_t protocol) {
-            past_.guests.serve(std::move(to), behind, protocol);
+          [this](stream_links::stream_ptr to, const recovered_position& behind) {
+            past_.guests.serve(std::move(to), behind);
           }),
       copies_(settings, strand, waits, streams_, [this] { return past_.own.kept(); }),
       spool_space_{settings.history_file, settings.history_bytes, settings.spool_bytes},
@@ -143,7 +143,6 @@ result<void> core::start() {
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
   identity.log_reader = settings_.reader;
   identity.lets_last_member_go_on = settings_.reader == replica::reader::mariadb;
-  identity.speaks = {protocol_min, protocol_max};
   identity.accepted_history = settings_.accepted_history;
   identity.guards_state = settings_.guards_state();
   identity.ignores_split_brain = settings_.ignores_split_brain;

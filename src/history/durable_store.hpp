@@ -23,7 +23,7 @@ class durable_store : public store {
   [[nodiscard]] virtual result<std::vector<replica::boundary>> epochs_from(position_t first) const = 0;
   /// One that it has. Errors: likewise.
   [[nodiscard]] virtual result<replica::past> entry_at(position_t position) const = 0;
-  /// Its last entries may be a tail, or stand where a founder has taken one. Older releases do not open it.
+  /// Its last entries may be a tail, or stand where a founder has taken one.
   [[nodiscard]] virtual bool may_have_tail() const = 0;
   /// Of a store that has, or has had, a label. It syncs all. Errors: of the disk.
   virtual result<void> allow_tail(bool is_allowed) = 0;

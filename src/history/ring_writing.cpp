@@ -40,7 +40,7 @@ result<void> ring::sync() {
   return prove_sync();
 }
 
-// A tail that was cut is gone from the disk before an older release may open it.
+// A tail that was cut is gone from the disk before the file says that it has none.
 result<void> ring::allow_tail(bool is_allowed) {
   if (is_allowed == may_have_tail()) return {};
   if (auto done = sync(); !done) return done;

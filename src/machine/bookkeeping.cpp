@@ -22,11 +22,7 @@ void bookkeeping::decode_annex(std::string_view from) {
   time.foremost = take_text(from);
 }
 
-// A hash can begin anew, so only the time is worth a format that older releases refuse.
-snapshot_file::head bookkeeping::head_of_snapshot() const {
-  if (known.can_carry_annex()) return {at, known.encode(encode_annex())};
-  return {at, known.encode(), time == group_time() ? std::string() : encode_annex()};
-}
+snapshot_file::head bookkeeping::head_of_snapshot() const { return {at, known.encode(), encode_annex()}; }
 
 void bookkeeping::restore(const snapshot_file::head& from) {
   at = from.at;

@@ -28,7 +28,7 @@ struct note {
   position_t check_at = 0, since = 0, agreed_upto = 0;
   std::optional<std::uint64_t> state_hash{};
 
-  /// Older members take it for a command of a session that does not exist, and so ignore it.
+  /// It travels as a command of session 0.
   [[nodiscard]] std::string encode() const {
     std::string made;
     envelope{.session = 0, .number = 1, .follows = static_cast<std::uint64_t>(what)}.write(made);

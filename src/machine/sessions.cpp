@@ -93,21 +93,17 @@ void sessions::drop_oldest_result(session& of) {
   of.results.pop_front();
 }
 
-std::string sessions::encode(std::string_view annex) const {
+std::string sessions::encode() const {
   std::string made;
   for (const auto* some : {&bare_, &recent_})
     for (const session& one : *some) {
       append_number(made, one.id);
       append_number(made, one.last);
-      const bool carries_annex = !annex.empty() && !one.results.empty();
-      append_number(made, one.results.size() + (carries_annex ? 1 : 0));
+      append_number(made, one.results.size());
       for (const auto& [number, result] : one.results) {
         append_number(made, number);
         append_text(made, result);
       }
-      if (!carries_annex) continue;
-      append_number(made, 0);
-      append_text(made, std::exchange(annex, {}));
     }
   return made;
 }

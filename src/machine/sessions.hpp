@@ -41,10 +41,9 @@ class sessions {
   void replay(const envelope& head, std::optional<std::string_view> result);
 
   [[nodiscard]] bool may_have_had_commands() const;
-  /// An annex stands behind the results of a session, with the number 0. Older releases drop it there.
-  [[nodiscard]] bool can_carry_annex() const { return bytes_ != 0; }
-  [[nodiscard]] std::string encode(std::string_view annex = {}) const;
-  /// Replaces all by what `encode` gave, and returns the annex. Throws for anything else.
+  [[nodiscard]] std::string encode() const;
+  /// Replaces all by what `encode` gave, and returns the annex that format 1 has among them. Throws for
+  /// anything else.
   std::string decode(std::string_view from);
 
  private:

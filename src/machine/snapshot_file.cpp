@@ -19,8 +19,10 @@
 #include <utility>
 #include <vector>
 
+#include "base/assert.hpp"
 #include "machine/encoding.hpp"
 #include "machine/sessions.hpp"
+#include "tls/files/folder.hpp"
 
 namespace hauberk::machine {
 namespace {
@@ -162,12 +164,7 @@ void prepare_stream(std::ios& one) {
 }
 
 void sync_folder_of(const std::string& path) {
-  const std::string folder = std::filesystem::path(path).parent_path();
-  const int file = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  check_call(file >= 0, "cannot open", folder);
-  const int cause = ::fsync(file) == 0 ? 0 : errno;
-  ::close(file);
-  if (cause != 0) throw std::system_error(cause, std::generic_category(), "cannot sync " + folder);
+  check_call(tls::sync_folder_of(path), "cannot sync the folder of", path);
 }
 
 }  // namespace
@@ -242,11 +239,12 @@ snapshot_file::~snapshot_file() {
 
 void snapshot_file::write(const recovered_position& at, std::string_view sessions,
                           const std::function<void(std::ostream&)>& write_state, std::string_view annex) {
+  HAUBERK_ASSERT(!annex.empty(), "only format 1 has no annex");
   std::string first(file_mark);
-  append_number(first, annex.empty() ? file_format : format_with_annex);
+  append_number(first, format_with_annex);
   append_position(first, at);
   append_number(first, stored_bytes_of(annex) + sessions.size());
-  if (!annex.empty()) append_text(first, annex);
+  append_text(first, annex);
   appending_buffer buffer(*this);
   std::ostream to(&buffer);
   prepare_stream(to);

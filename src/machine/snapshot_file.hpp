@@ -34,7 +34,7 @@ class snapshot_file {
 
   /// Fills an empty draft. Throws if `write_state` leaves its stream in any state but good.
   void write(const recovered_position& at, std::string_view sessions,
-             const std::function<void(std::ostream&)>& write_state, std::string_view annex = {});
+             const std::function<void(std::ostream&)>& write_state, std::string_view annex);
   /// Or piece by piece, with the bytes of another snapshot.
   void append(std::span<const char> bytes);
   /// After a crash at any moment, the old snapshot or this one is there.

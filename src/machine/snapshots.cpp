@@ -67,7 +67,6 @@ result<bool> receive_file(stream& from, snapshot_file& into) {
   }
 }
 
-/// Empty from a donor of an earlier version.
 result<std::string> receive_fingerprint(stream& from) {
   std::string all(fingerprint_bytes, 0);
   for (std::size_t filled = 0; filled < all.size();) {

@@ -31,9 +31,8 @@ struct hello {
   bool asks_state = false;  ///< it is to bring a copy of the application's state
   std::vector<base::anchor_id> anchors{};  ///< of its policy and of its files, as far as they fit
   bool is_member = false;                  ///< its policy is that of a group with a quorum
-  uuid stream{};              ///< by which it can go on over another connection when this one breaks
-  bool goes_on = false;       ///< the connection that it had before has broken
-  bool keeps_streams = true;  ///< the sender can do so; older versions cannot
+  uuid stream{};         ///< by which it can go on over another connection when this one breaks
+  bool goes_on = false;  ///< the connection that it had before has broken
   /// It is to bring what was committed behind this position, out of a history file.
   std::optional<recovered_position> asks_past{};
   std::optional<recovered_position> has{};  ///< with `asks_state`: the state that the sender has

@@ -129,9 +129,6 @@ class core {
   }
   [[nodiscard]] file_comparison compare(const file_state& file) const { return history_feed_.compare(file); }
 
-  [[nodiscard]] boundary last_released() const {
-    return {my_.log.epoch_at(my_.progress.released()), my_.progress.released()};
-  }
   [[nodiscard]] view_ptr view_for_file() const { return storing_.view_for_file(); }
   [[nodiscard]] position_t safe_without_arbitrators() const { return storing_.safe_without_arbitrators(); }
   [[nodiscard]] std::vector<keeper_status> keeper_statuses() const { return storing_.statuses(); }

@@ -36,7 +36,7 @@ struct file_state {
   file_rank lost{};              ///< the rank that it had before damage, until it has that again
   uuid former_id{};              ///< the one that it has given up for `id`
   file_rank former_rank{};       ///< nothing beyond this was ever counted for that one
-  bool may_have_tail = false;    ///< an older release must not read it
+  bool may_have_tail = false;    ///< see write_ahead.hpp
   epoch_t last_epoch = 0;        ///< of its last entry; 0 = not known. Never sent
 
   [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }

@@ -21,7 +21,7 @@ struct identity {
   std::string address;
   std::uint8_t weight = 1;
   record past;
-  protocols speaks{};
+  protocols speaks = own_protocols;
   bool arbitrator = false;  ///< orders and votes, but keeps and delivers no payloads, and broadcasts none
   group_policy policy;      ///< number and text of what is in force here as it starts: what a founder brings
   std::string card;         ///< see `member`

@@ -261,8 +261,6 @@ struct claim {
   epoch_t held_epoch = 0;        ///< of its last held entry
   position_t held = 0;
   position_t committed = 0;
-  bool knows_departures =
-      false;                ///< it follows a founder that has no weight in the view; older versions do not
   bool needs_copy = false;  ///< see `identity`, for this and the next
   bool has_unplaced_state = false;
   file_state file{};        ///< with its newest mark only
@@ -304,7 +302,6 @@ struct fence_answer {
 
 /// A member asks the leader of `epoch` for a read lease, or gives it back (leases.md).
 struct lease_request {
-  static constexpr std::uint32_t protocol = 5;  ///< the first version that knows it
   epoch_t epoch = 0;
   std::uint64_t stamp = 0;      ///< the sender's clock; it rises with each request
   std::uint32_t pledge_us = 0;  ///< how long pledges have to be for its line; 0 = it gives the lease back
@@ -354,7 +351,6 @@ struct policy_change {
 };
 /// Hand over to the member `seat`. It needs no view: that member answers it, once it leads.
 struct lead_change {
-  static constexpr std::uint32_t protocol = 4;  ///< the first version that knows it
   seat_id seat;
 
   bool operator==(const lead_change&) const = default;

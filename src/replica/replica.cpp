@@ -104,7 +104,6 @@ void replica::handle_file(time_point now, file_state state, std::uint64_t answer
 }
 void replica::handle_first_unsaved(position_t position) { core_->handle_first_unsaved(position); }
 position_t replica::safe_without_arbitrators() const { return core_->safe_without_arbitrators(); }
-boundary replica::last_released() const { return core_->last_released(); }
 view_ptr replica::view_for_file() const { return core_->view_for_file(); }
 std::vector<keeper_status> replica::keeper_statuses() const { return core_->keeper_statuses(); }
 void replica::handle_spooled(std::uint64_t bytes) { core_->handle_spooled(bytes); }

@@ -421,8 +421,6 @@ class replica {
   [[nodiscard]] std::optional<past> next_past(position_t after, std::optional<position_t> upto = {});
   /// Only while there is a `current_view`.
   [[nodiscard]] file_comparison compare(const file_state& file) const;
-  /// The epoch and the position of the last entry that the application may have.
-  [[nodiscard]] boundary last_released() const;
   /// By which the history file is cut, before it gets `next_past`. Null: it has to stay as it is for now.
   [[nodiscard]] view_ptr view_for_file() const;
   /// An arbitrator's file has to retain all behind this (DURABLE 20). It may fall when a member goes.

@@ -25,6 +25,9 @@ struct protocols {
   bool operator==(const protocols&) const = default;
 };
 
+/// What this build speaks. The lowest is the highest of the release before; see proto/README.md.
+inline constexpr protocols own_protocols{6, 6};
+
 struct member {
   seat_id seat;
   std::string name;

@@ -3,27 +3,18 @@
 #pragma once
 
 #include <algorithm>
-#include <cstdint>
 
 #include "replica/view.hpp"
 
 namespace hauberk::replica {
 
-/// The first version of the protocol whose leaders pad.
-inline constexpr std::uint32_t write_ahead_protocol = 6;
-
 /// A tail has so many messages at most, and a padding has one no-op more. Part of the protocol.
 inline constexpr position_t tail_entries_max = 128;
 
-/// A file that is written in this view may get a tail, or entries that a founder replaces by one.
-[[nodiscard]] inline bool knows_tails(const view& in) {
-  return in.protocol >= write_ahead_protocol && in.keepers.is_on();
-}
-
-/// AHEAD 1. A keeper that is no member may come back with an older release.
+/// AHEAD 1.
 [[nodiscard]] inline bool lets_write_ahead(const view& in) {
   const auto is_member = [&](const keeper& one) { return in.find_name(one.name) != nullptr; };
-  return knows_tails(in) && !in.keepers.is_changing && std::ranges::all_of(in.keepers.now, is_member);
+  return in.keepers.is_on() && !in.keepers.is_changing && std::ranges::all_of(in.keepers.now, is_member);
 }
 
 /// AHEAD 8. Those who have synced a stored entry are a quorum of the members, too.

@@ -13,13 +13,13 @@ file(GLOB model CONFIGURE_DEPENDS monitor/model/*.cpp)  # `status` and `doctor` 
 list(APPEND sources ${model})
 # `position` foretells what a server makes of its folder, and `doctor` of its options, so they run the provider's rules.
 set(folder_rules ../wsrep/folder/folder_state.cpp ../wsrep/folder/position_file.cpp ../wsrep/os/files.cpp
-  ../wsrep/server/configuration.cpp)
+  ../wsrep/folder/hashed_file.cpp ../wsrep/certify/key_path.cpp ../wsrep/server/configuration.cpp)
 set_source_files_properties(${folder_rules} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 list(APPEND sources ${folder_rules})
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one
 target_include_directories(hauberk_tool_parts PUBLIC ${PROJECT_SOURCE_DIR}/src)
-target_link_libraries(hauberk_tool_parts PUBLIC hauberk_rooms CLI11::CLI11 nlohmann_json::nlohmann_json
-  PkgConfig::HAUBERK_HTTPLIB)
+target_link_libraries(hauberk_tool_parts PUBLIC hauberk_rooms hauberk_proto_wsrep CLI11::CLI11
+  nlohmann_json::nlohmann_json PkgConfig::HAUBERK_HTTPLIB)
 target_compile_definitions(hauberk_tool_parts PUBLIC HAUBERK_VERSION="${PROJECT_VERSION}")
 hauberk_unite(hauberk_tool_parts)
 add_subdirectory(monitor)

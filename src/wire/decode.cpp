@@ -270,7 +270,6 @@ replica::claim take(taker& with, const Claim& from) {
   made.held_epoch = from.held_epoch();
   made.held = from.held();
   made.committed = from.committed();
-  made.knows_departures = from.knows_departures();
   made.needs_copy = from.needs_copy();
   made.has_unplaced_state = from.has_unplaced_state();
   if (from.has_file()) made.file = take(with, from.file());

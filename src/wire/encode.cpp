@@ -275,7 +275,7 @@ void put(Frame& frame, const replica::claim& what) {
   into.set_is_alive(what.is_alive);
   into.set_held_epoch(what.held_epoch);
   into.set_held(what.held);
-  into.set_knows_departures(what.knows_departures);
+  into.set_knows_departures(true);
   into.set_needs_copy(what.needs_copy);
   into.set_has_unplaced_state(what.has_unplaced_state);
   into.set_committed(what.committed);

@@ -192,7 +192,7 @@ void put(Frame& frame, const mesh::hello& what) {
   into.set_policy_number(what.policy_number);
   if (!what.stream.is_nil()) put(into.mutable_stream(), what.stream);
   into.set_goes_on(what.goes_on);
-  into.set_keeps_streams(what.keeps_streams);
+  into.set_keeps_streams(true);
   if (what.asks_past) {
     into.set_asks_past(true);
     if (!what.asks_past->history.is_nil()) put(into.mutable_past_history(), what.asks_past->history);
@@ -268,7 +268,6 @@ mesh::hello take(taker& with, const Hello& from) {
   made.policy_number = from.policy_number();
   if (!from.stream().empty()) made.stream = with.id(from.stream());
   made.goes_on = from.goes_on();
-  made.keeps_streams = from.keeps_streams();
   made.segment = take_segment(with, from);
   made.secret = take_digest(with, from.secret());
   made.secret_digest = take_digest(with, from.secret_digest());

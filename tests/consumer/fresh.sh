@@ -12,12 +12,12 @@ cd "$work/hauberk"
 env -u HAUBERK -u PROGRAM examples/replicated_map.sh >"$work/example.log" 2>&1 ||
   fail "the example does not run: $(tail -n 20 "$work/example.log")"
 tail -n 1 "$work/example.log"
-[ ! -e build/demo/libhauberk_wsrep.so ] || fail "the example built more than it needs"
-cmake --install build/demo --prefix "$work/installed" >"$work/install.log" 2>&1 ||
+[ ! -e build/release/libhauberk_wsrep.so ] || fail "the example built more than it needs"
+cmake --install build/release --prefix "$work/installed" >"$work/install.log" 2>&1 ||
   fail "cmake --install fails after a build of a few targets: $(tail -n 20 "$work/install.log")"
 [ -e "$work/installed/lib/hauberk/libhauberk_wsrep.so" ] || fail "cmake --install left something out"
 
-CCACHE_DISABLE=1 tests/consumer/pages.py --night build/demo >"$work/pages.log" 2>&1 || fail "$(cat "$work/pages.log")"
+CCACHE_DISABLE=1 tests/consumer/pages.py --night build/release >"$work/pages.log" 2>&1 || fail "$(cat "$work/pages.log")"
 cat "$work/pages.log"
 used=$(sed -n 's/.*, \([0-9]*\) s of CPU time$/\1/p' "$work/pages.log")
 [ "$used" -le 200 ] || fail "a project that fetches Hauberk takes $used s of CPU time to build, and should take 200"

@@ -149,8 +149,7 @@ def main():
             others = shutil.ignore_patterns("build", ".git", ".cache")
             shutil.copytree(SOURCE, checkout, symlinks=True, ignore=others)
         (checkout / "build").mkdir()
-        for name in ("release", "demo"):
-            (checkout / "build" / name).symlink_to(asked.build.resolve())
+        (checkout / "build/release").symlink_to(asked.build.resolve())
         for page in asked.pages:
             for link in dead_links(SOURCE / page):
                 print(f"{os.path.relpath(SOURCE / page, SOURCE)}: this link leads nowhere: {link}")

@@ -14,11 +14,6 @@ class GroupAhead : public GroupDurable {
  protected:
   static constexpr std::size_t tail = 20;
 
-  [[nodiscard]] std::string first_line_of(const std::string& name) const {
-    std::string line;
-    std::getline(std::ifstream(file_of(name)), line);
-    return line;
-  }
   [[nodiscard]] bool has_on_disk(const std::string& name, const std::string& text) const {
     std::stringstream all;
     all << std::ifstream(file_of(name), std::ios::binary).rdbuf();
@@ -76,18 +71,6 @@ TEST_F(GroupAhead, AStateWithinThePaddingNeedsACopyOnceTheTailIsForced) {
   const auto made = join(options("db2", options_of("db2")), recovered_position{history_, last.position + 5});
   ASSERT_FALSE(made);
   EXPECT_EQ(made.error().code, errc::state_transfer_needed) << made.error().text;
-}
-
-TEST_F(GroupAhead, AnOlderReleaseMayOpenTheFileOnlyAfterARegularStop) {
-  form({"db1", "db2", "db3"});
-  ASSERT_TRUE(has_keepers(3));
-  (void)write("db1", 3);
-  for (const char* name : {"db1", "db2", "db3"}) EXPECT_EQ(first_line_of(name), "hauberk history 3");
-  for (const char* name : {"db1", "db2", "db3"}) {
-    ASSERT_TRUE(at(name)->leave());
-    nodes_.erase(name);
-    EXPECT_EQ(first_line_of(name), "hauberk history 2") << name;
-  }
 }
 
 }  // namespace

@@ -108,9 +108,9 @@ class GroupTest(unittest.TestCase):
                 f"gmcast.listen_addr={self.addresses[i]}\ngmcast.peers={','.join(self.addresses[:2])}\n"
                 f"{files if encrypted else 'socket.ssl=no'}\n{more}\n")
 
-    def start(self, i, *arguments, rate=0, tool=TOOL, output=subprocess.DEVNULL):
+    def start(self, i, *arguments, rate=0, output=subprocess.DEVNULL):
         load = ["--count", "100000000", "--rate", str(rate)] if rate else []
-        self.nodes[i] = self.spawn(f"{i}.log", tool, "node", "--stay", f"--config={i}.cnf", *load, *arguments,
+        self.nodes[i] = self.spawn(f"{i}.log", TOOL, "node", "--stay", f"--config={i}.cnf", *load, *arguments,
                                    output=output)
 
     def start_all(self, rate=0):

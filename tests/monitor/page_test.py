@@ -1,8 +1,6 @@
 # The page in Chromium, while a real group suffers. run.sh gives this test a network of its own to cut.
-import os
 import signal
 import subprocess
-import unittest
 
 from browser import Browser
 from group import GroupTest, eventually, kinds
@@ -15,7 +13,6 @@ certutil -d sql:.pki/nssdb -N --empty-password
 certutil -d sql:.pki/nssdb -A -n monitor-ca -t C,, -i web/ca.pem
 pk12util -d sql:.pki/nssdb -i alice.p12 -W secret
 """
-OLDER = os.environ.get("HAUBERK_OLDER")
 
 
 class Page(GroupTest):
@@ -145,21 +142,3 @@ class Page(GroupTest):
         self.watch("--tls-cert=web/site.pem", "--tls-key=web/site-key.pem", "--tls-ca=web/ca.pem")
         self.browser.wait_for("#figures", "4 of 4")
         self.look("tls")
-
-    @unittest.skipUnless(OLDER, "HAUBERK_OLDER names no tool of an older release")
-    def test_members_of_an_older_release(self):
-        self.configure()
-        self.start(0, "--bootstrap", rate=300, tool=OLDER)
-        for i in (1, 2):
-            self.start(i, tool=OLDER)
-        monitor = self.watch()
-        monitor.wait_well()
-        self.browser.wait_for("#findings", "An older version runs at db1, db2, db3")
-        logged = (self.folder / "1.log").read_text()
-        monitor.wait(lambda now: [250 < (each["commits_per_second"] or 0) < 350
-                                  for each in now["samples"][-3:]] == [True] * 3)
-        self.assertEqual((self.folder / "1.log").read_text(), logged)
-        self.assertEqual(self.browser.texts("#links td:nth-child(3)"), ["unknown"] * 3)
-        self.nodes[2].kill()
-        self.browser.wait_for("#changes", "The reason is unknown")
-        self.look("older")

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The slow tests of `hauberk monitor`: its alert rules, and its page in Chromium. It needs root or user namespaces.
-#   [HAUBERK=TOOL] [HAUBERK_OLDER=TOOL] [SCREENSHOTS=FOLDER] tests/monitor/run.sh [unittest arguments…]
+#   [HAUBERK=TOOL] [SCREENSHOTS=FOLDER] tests/monitor/run.sh [unittest arguments…]
 set -euo pipefail
 here=$(dirname "$0")
 "$here/../mariadb/install.sh" chromium chromium-driver fonts-dejavu-core prometheus nftables iproute2 python3 \

@@ -365,7 +365,6 @@
   M(durable_open_padding, "takes a part of a padding for stored")                                           \
   M(durable_tail_not_compared, "appends to a file whose last entries are not those of the log")             \
   M(durable_early_denial, "denies a broadcast before the view that removed its sender is stored")           \
-  M(durable_older_unwaited, "admits an older release before the padding is stored")                         \
   M(ahead_state_not_compared, "a joiner does not compare the epoch of its state with the group's")          \
   M(ahead_version_kept, "a file with a tail stays of version 2")                                            \
   M(ahead_compared_in_batches, "compares the same entries for ever if they fill a batch")                   \
@@ -475,7 +474,6 @@
   M(read_lease_offer_ignored, "a leader has its lease while its offer is valid")                            \
   M(read_lease_no_abstaining, "a leader that has stepped down elects while its grants run")                 \
   M(read_lease_late_grant, "a grant revives a lease that was given back")                                   \
-  M(read_lease_older_member, "grants leases in a group with an older member")                               \
   M(read_lease_never_leased, "answers from its lease although it trusts no clock")                          \
   M(read_lease_never_unconfirmed, "trusts no clock, but the answer of its leader")                          \
   M(read_lease_never_old_echo, "an echo from before the question confirms a fence")                         \

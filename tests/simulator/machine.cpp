@@ -12,15 +12,6 @@
 namespace hauberk::simulator {
 namespace {
 
-// Releases that do not write ahead do not say that a removal has yet to be stored.
-message_ptr as_sent_by_release(message_ptr message, std::uint32_t protocol_max) {
-  const auto* removal = std::get_if<replica::removed>(&message->what);
-  if (removal == nullptr || protocol_max >= replica::write_ahead_protocol) return message;
-  auto older = std::make_shared<replica::envelope>(*message);
-  std::get<replica::removed>(older->what).is_unstored = false;
-  return older;
-}
-
 /// Inputs that one step takes; the rest waits for the next, as in the engine.
 constexpr std::size_t batch_max = 64;
 /// Deadlines that have passed when they are asked for, one after the other.
@@ -65,7 +56,7 @@ void machine::start(const start_mode& how) {
   me.needs_copy = needs_copy_ = how.needs_copy;
   me.has_unplaced_state = how.has_unplaced_state;
   me.lets_last_member_go_on = lets_last_member_go_on_.value_or(id.bytes[0] % 2 == 0);
-  me.speaks.max = protocol_max_ = how.protocol_max;
+  if (how.is_next_release) ++me.speaks.max;
   read_lease_ = how.read_lease;
   me.catches_up = around_.has_files;
   if (how.copied_in) (void)file_.note_copy(how.copied_in.get());
@@ -472,7 +463,7 @@ void machine::prove(time_point now) {
 }
 
 void machine::send_out(const replica::send& out) {
-  message_ptr message = as_sent_by_release(out.message, protocol_max_);
+  message_ptr message = out.message;
   const bool is_drawn = around_.with_codec && chance_.below(16) == 0;
   if (is_drawn || around_.is_wired) {
     message = through_codec(message);

@@ -55,7 +55,7 @@ struct start_mode {
   recovered_position recovered;  ///< what the application had made durable
   std::uint8_t weight = 1;
   bool is_arbitrator = false;
-  std::uint32_t protocol_max = 1;
+  bool is_next_release = false;                          ///< it speaks one more version of the protocol
   std::optional<replica::lease_policy> read_lease = {};  ///< nothing = as the settings of all say
   std::optional<replica::group_policy> policy = {};      ///< the operator has configured it
   const machine* copy_of = nullptr;                      ///< with the name and the state file of that one
@@ -274,7 +274,6 @@ class machine {
   std::vector<std::string> tuned_by_;         // policies, whose timing its process goes by
   std::optional<replica::lease_policy> read_lease_;
   std::optional<bool> lets_last_member_go_on_;
-  std::uint32_t protocol_max_ = 1;
   std::uint32_t chunk_bytes_ = 0;  // 0 = as all began
   std::unique_ptr<process> process_;
   std::uint64_t generation_ = 0;

@@ -91,7 +91,7 @@ void machine::work_keeper() {
   judge_cut(*by);
   result<void> done = keeper_->settle(*by);
   if (!done && done.error().code == errc::superseded) return;  // the replica has yet to hear of a copy
-  if (done && replica::knows_tails(*by)) done = keeper_->allow_tail(true);
+  if (done && by->keepers.is_on()) done = keeper_->allow_tail(true);
   for (position_t compared_upto = 0; done;) {
     const replica::file_state file = keeper_->state();
     const position_t last = file.end.position;

@@ -104,8 +104,6 @@ recovered_position operator_in_charge::choose_recovered(machine_index which, bas
 }
 
 void operator_in_charge::choose_lease(start_mode& how, base::random chance) const {
-  constexpr std::uint32_t with_leases = replica::lease_request::protocol;
-  how.protocol_max = drawn_.is_upgrading && chance.percent(15) ? with_leases - 1 : with_leases;
   how.read_lease = static_cast<replica::lease_policy>(std::min<std::uint64_t>(chance.below(5), 2));
   if (drawn_.has_still_clocks && chance.percent(60)) how.read_lease = replica::lease_policy::never;
 }
@@ -118,10 +116,8 @@ void operator_in_charge::start(machine_index which) {
   how.weight = drawn_.weights[which];
   how.is_arbitrator = drawn_.arbitrator == which;
   // Upgraded, or back to the version before, whenever it is started again.
-  how.protocol_max = drawn_.is_upgrading && chance.percent(50) ? 2 : 1;
+  how.is_next_release = drawn_.is_upgrading && chance.percent(50);
   if (drawn_.has_leases) choose_lease(how, base::random(chance.next()));
-  if (drawn_.is_durable)
-    how.protocol_max = replica::write_ahead_protocol - (drawn_.is_upgrading && chance.percent(25) ? 1 : 0);
   how.recovered = choose_recovered(which, chance);
   if (drawn_.has(fault::propose) && chance.percent(50)) {
     const replica::group_policy newest = newest_policy();

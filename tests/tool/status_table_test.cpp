@@ -154,25 +154,6 @@ TEST(StatusTable, AServerThatIsNotAskedDoesNotCountAsSynced) {
   EXPECT_THAT(status_for(all).text, EndsWith("\nno server that answers takes clients\n"));
 }
 
-TEST(StatusTable, AnOlderMemberLeavesFieldsUnknown) {
-  answer said = an_answer();
-  said.last.group.reset();
-  for (auto& one : said.members) one.state.reset();
-  const status_table made = status_for({said});
-  EXPECT_FALSE(made.is_well) << "nobody knows";
-  EXPECT_THAT(made.text,
-              AllOf(HasSubstr("g: primary or not is not known"),
-                    HasSubstr("db2     not known  not known  not known  2027-01-16        not known"),
-                    HasSubstr("An older version runs at db1")));
-  std::istringstream lines(status_for({said}, 0, true).text);
-  std::string line;
-  std::getline(lines, line);
-  const json one = json::parse(line);
-  for (const char* key : {"position", "behind", "weight", "leader", "silent"})
-    EXPECT_TRUE(one[key].is_null()) << key;
-  EXPECT_EQ(one["not_after"], now + 86400);
-}
-
 TEST(StatusTable, WhatAMemberSaysSteersNoTerminalAndNoNumberOverflows) {
   answer said = an_answer();
   said.members[0].name = "db\x1b[2J\n2";

@@ -9,7 +9,7 @@ hauberk=$(realpath "${HAUBERK:-build/release/bin/hauberk}")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-protocol_of() { git grep -hoP 'protocol_max = \K[0-9]+' "$@" -- 'src/engine/*policy.hpp'; }  # [COMMIT]
+protocol_of() { git grep -hoP '(protocol_max = |own_protocols\{\d+, )\K\d+' "$@" -- src/engine/policy src/replica/view.hpp; }  # [COMMIT]
 
 build_counter() {  # SOURCE BUILD PROGRAM
   c++ -std=c++20 -I"$1/include" "$1/examples/counter.cpp" "$2/libhauberk.a" -o "$3" -pthread \
@@ -21,14 +21,11 @@ commits=("$@")
 for commit in "${commits[@]}"; do
   built=$(tests/upgrade/older.sh "$commit")
   older=$built/bin/hauberk
-  kinds=(pc.durable=no)
-  [[ $("$older" options) != *pc.durable* ]] || kinds+=(pc.durable=yes "")
-  for options in "${kinds[@]}"; do
+  for options in pc.durable=no pc.durable=yes ""; do
     echo "upgrade: from $commit${options:+, with $options}"
     python3 -B tests/upgrade/upgrade.py "$older" "$(protocol_of "$commit")" "$hauberk" "$(protocol_of)" \
       "$(mktemp -d -p "$work")" "$options"
   done
-  [ -e "$built/source/include/hauberk/service.hpp" ] || continue
   build_counter "$built/source" "$built" "$work/older"
   build_counter . "${hauberk%/bin/*}" "$work/newer"
   python3 -B tests/examples/counter_upgrade.py "$hauberk" "$work/older" "$work/newer"

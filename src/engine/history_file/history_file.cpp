@@ -193,7 +193,7 @@ bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max
 
 void history_file::feed() {
   if (is_keeper()) {
-    if (writer_.is_open() && gap_ == gap::none && !has_ended_) (void)take_as_keeper();
+    if (writer_.is_open() && gap_ == gap::none) (void)take_as_keeper();
     return;
   }
   const std::uint64_t enough = history_batch_bytes(settings_);
@@ -203,7 +203,7 @@ void history_file::feed() {
 }
 
 void history_file::feed_rest() {
-  if (is_keeper()) return end_as_keeper();
+  if (is_keeper()) return feed();
   if (const auto by = strand_.replica->current_view(); by && writer_.is_open() && gap_ == gap::none)
     while (take(by)) continue;
 }

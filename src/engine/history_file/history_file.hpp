@@ -181,8 +181,6 @@ class history_file {
   void hand_over(batch what);
   void note_age();
   bool take_as_keeper();
-  /// If it can, it leaves a file that older releases open.
-  void end_as_keeper();
   void follow_as_keeper(const replica::view& by);
   [[nodiscard]] recovered_position start_of_copy() const;
   void begin_work();
@@ -212,7 +210,6 @@ class history_file {
   bool counts_last_views_ = false;
   enum class gap { none, found, asked } gap_ = gap::none;
   replica::view_ptr brought_by_;
-  bool has_ended_ = false;
   bool may_skip_ = false;  ///< nobody has what is missing
   struct mark {
     position_t position;

@@ -20,9 +20,8 @@ constexpr auto claims_checked_after = 500ms;
 
 }  // namespace
 
-void history_guests::serve(stream_links::stream_ptr to, const recovered_position& behind,
-                           std::uint32_t protocol) {
-  if (to->purpose() == stream_links::for_file_copy) return serve_copy(std::move(to), behind, protocol);
+void history_guests::serve(stream_links::stream_ptr to, const recovered_position& behind) {
+  if (to->purpose() == stream_links::for_file_copy) return serve_copy(std::move(to), behind);
   const auto by = strand_.replica->current_view();
   const replica::status now = strand_.replica->current();
   const bool is_durable = by && by->keepers.is_on();  // then it may be waiting for this very node
@@ -48,16 +47,8 @@ void history_guests::serve(stream_links::stream_ptr to, const recovered_position
 }
 
 // Reading begins before anything else can happen to the file, and fails if that is cut meanwhile.
-void history_guests::serve_copy(stream_links::stream_ptr to, const recovered_position& behind,
-                                std::uint32_t protocol) {
+void history_guests::serve_copy(stream_links::stream_ptr to, const recovered_position& behind) {
   const replica::file_state& kept = file_.kept();
-  if (kept.may_have_tail && protocol < replica::write_ahead_protocol) {  // AHEAD 7
-    const std::string why = to->peer() +
-                            " is to re-form the group, and its release is too old for the history file of " +
-                            settings_.name + ": upgrade that node";
-    settings_.log(base::level::warning, why);
-    return refuse(*to, errc::refused, why);
-  }
   if (!file_.is_at_rest() || !kept.can_claim() || !kept.newest().continues(behind) ||
       behind.position + 1 < kept.first || behind.position >= kept.end.position)
     return refuse(*to, errc::refused, "its file has " + range_text(kept.first, kept.end.position));

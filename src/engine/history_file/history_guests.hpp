@@ -22,7 +22,7 @@ class history_guests {
       : settings_(settings), strand_(strand), file_(file) {}
 
   /// The strand: brings what follows `behind`, or refuses the stream with the reason.
-  void serve(stream_links::stream_ptr to, const recovered_position& behind, std::uint32_t protocol);
+  void serve(stream_links::stream_ptr to, const recovered_position& behind);
   /// This node's application is asked for a copy of its state.
   void keep_for_copy(const stream_links::stream_ptr& to);
   /// Call it now and then.
@@ -50,7 +50,7 @@ class history_guests {
     base::time_point seen_at;
   };
 
-  void serve_copy(stream_links::stream_ptr to, const recovered_position& behind, std::uint32_t protocol);
+  void serve_copy(stream_links::stream_ptr to, const recovered_position& behind);
   void begin(stream_links::stream_ptr to, position_t first, const recovered_position& upto);
   void refuse(const byte_stream& whom, errc code, const std::string& why);
   void keep_for(const std::string& name, position_t first, const stream_links::stream_ptr& copy);

@@ -72,16 +72,6 @@ bool history_file::take_as_keeper() {
   return true;
 }
 
-// A later batch would make it a file of version 3 again.
-void history_file::end_as_keeper() {
-  feed();
-  has_ended_ = true;
-  if (!writer_.is_open() || !strand_.replica->current_view()) return;
-  thread_->run([this, agreed = stored_upto(), stored = strand_.replica->last_released()] {
-    writer_.end_tail(agreed, stored);
-  });
-}
-
 void history_file::follow_as_keeper(const replica::view& by) {
   const position_t shared = last_of(by);
   fed_ = shared == kept_.end.position ? kept_.end : recovered_position{by.history_at(shared), shared};

@@ -165,14 +165,6 @@ void history_writer::sync_the_proof(position_t delivered) {
   if (const auto done = ring_->sync_the_proof(); !done) fail(done.error());
 }
 
-// So an older release can go on from a node that was stopped regularly.
-void history_writer::end_tail(position_t agreed, const replica::boundary& stored) {
-  if (!ring_ || !keeper_->has_id()) return;
-  const bool ends_before_stored = ring_->last() <= stored.first && ring_->last_epoch() == stored.epoch;
-  if (ring_->last() > agreed && !ends_before_stored) return;
-  if (const auto done = keeper_->allow_tail(false); !done) fail(done.error());
-}
-
 position_t history_writer::readable_upto() const {
   const position_t last = ring_->last();
   const bool is_unmatched = ring_->may_have_tail() && !keeper_->has_id();
@@ -299,7 +291,7 @@ result<void> history_writer::keep_as_keeper(history_batch what) {
     if (auto done = keeper_->settle(*what.by); !done) return done;
     if (auto done = keeper_->mark_if_unmarked(*what.by, what.by_at); !done) return done;
   }
-  const bool needs_version_3 = what.may_have_tail || replica::knows_tails(*what.by);
+  const bool needs_version_3 = what.may_have_tail || what.by->keepers.is_on();
   if (auto done = needs_version_3 ? keeper_->allow_tail(true) : result<void>(); !done) return done;
   position_t agreed = what.agreed;
   for (replica::past& one : what.records) {
@@ -315,11 +307,6 @@ result<void> history_writer::keep_as_keeper(history_batch what) {
     tell_gap(one.first());
     if (auto done = keeper_->keep(std::move(one), *what.by, what.by_at); !done) return done;
   }
-  // An older release is a member, so all that replaces a tail is stored (AHEAD 7).
-  const bool is_with_older = what.by_at != 0 && what.by->protocol < replica::write_ahead_protocol;
-  if (auto done = is_with_older && agreed >= ring_->last() ? keeper_->allow_tail(false) : result<void>();
-      !done)
-    return done;
   const position_t stored = std::min(what.stored, agreed);
   if (what.is_primary) ring_->note_delivered(stored);
   return what.is_followed ? result<void>() : keeper_->sync(stored);

@@ -84,8 +84,6 @@ class history_writer {
   /// See `history::ring`. `delivered`: in the history of its last entry; 0 = not known.
   void sync_the_proof(position_t delivered);
   void scrub();
-  /// The node ends. The file has no tail if it ends up to `agreed`, or before `stored` in the same epoch.
-  void end_tail(position_t agreed, const replica::boundary& stored);
   /// After a reader was at it.
   void note_damage() { is_damaged_ = ring_ && ring_->is_damaged(); }
   /// After a failure, or without what is damaged. False: not yet.

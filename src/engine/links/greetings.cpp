@@ -40,8 +40,8 @@ std::string own_address(const settings& of, std::uint16_t port) {
 link::face greetings::face_of(const protection& by) const {
   link::face made;
   made.mine.clock = std::time(nullptr);
-  made.mine.protocol_min = protocol_min;
-  made.mine.protocol_max = protocol_max;
+  made.mine.protocol_min = replica::own_protocols.min;
+  made.mine.protocol_max = replica::own_protocols.max;
   made.mine.group = settings_.group;
   made.mine.name = settings_.name;
   made.mine.process = settings_.meshing.self;

@@ -1,5 +1,4 @@
-// The settings that must be the same at all members, and their text in the group's policy; and the protocol
-// versions that this node speaks.
+// The settings that must be the same at all members, and their text in the group's policy.
 #pragma once
 
 #include <cstdint>
@@ -16,15 +15,6 @@
 #include "wire/codec.hpp"
 
 namespace hauberk::engine {
-
-// What this build speaks; see proto/README.md.
-inline constexpr std::uint32_t protocol_min = 1, protocol_max = 6;
-/// The first version that knows streams.
-inline constexpr std::uint32_t protocol_streams = 2;
-/// The same for streams that bring what stands in a history file.
-inline constexpr std::uint32_t protocol_past = 3;
-/// The same for a writer that keeps more than 4 MiB of a stream, to send it again.
-inline constexpr std::uint32_t protocol_wide_streams = 5;
 
 /// By which members judge one another's silence.
 struct group_timing {

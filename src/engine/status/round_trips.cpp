@@ -16,7 +16,6 @@ std::uint64_t microseconds_of(base::duration time) { return static_cast<std::uin
 
 void round_trips::handle_report(base::time_point now, const uuid& self, const uuid& sender,
                                 const mesh::link_report& report) {
-  if (report.clock_us == 0) return;  // an older version
   peer& from = peers_[sender];
   if (from.clock_us == 0) due_ = now;  // a new link is measured at once
   from.clock_us = report.clock_us;

@@ -338,19 +338,18 @@ void byte_stream::break_off(const std::string& wrong) {
 }
 
 // The window never shrinks, since room that was granted stays granted.
-void byte_stream::handle_up(bool peer_keeps, std::chrono::microseconds round_trip) {
+void byte_stream::handle_up(std::chrono::microseconds round_trip) {
   const turn hold(*this);
   window_bytes_ = std::clamp(static_cast<std::uint64_t>(round_trip.count()) * window_bytes_per_us,
                              window_bytes_, window_bytes_max);
   if (end_) return out_->close(id_, error(errc::closed, "nobody waits for this stream any more"));
-  if (broken_ && !peer_keeps) return break_off("it cannot go on: the other side has an older version now");
   if (broken_) {
     granted_ = read_ + window_bytes_;
     mesh::stream_room first = room();
     first.goes_on = true;
     return send(first);
   }
-  is_lasting_ = peer_keeps && !key_.is_nil();
+  is_lasting_ = !key_.is_nil();
   if (is_taken_) tell_room();
 }
 

@@ -100,7 +100,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   const std::shared_ptr<std::atomic<bool>> was_used = std::make_shared<std::atomic<bool>>(false);
 
   // From the connection's strand. What comes late from a connection that it had before is passed over.
-  void handle_up(bool peer_keeps, std::chrono::microseconds round_trip = {});
+  void handle_up(std::chrono::microseconds round_trip = {});
   void handle(net::connection_id from, const wire::message& what);
   void handle_written(net::connection_id to, std::size_t bytes);
   void handle_end(error why, bool told_by_peer);
@@ -161,7 +161,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   bool is_answered_ = false;  // by the other side's
   std::optional<error> end_;
   net::connection_id id_;
-  bool is_lasting_ = false;  // the other side can go on over another connection, too
+  bool is_lasting_ = false;  // it can go on over another connection
   bool is_asked_for_state_ = false;
   struct cut {
     std::chrono::steady_clock::time_point since;

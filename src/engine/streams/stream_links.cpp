@@ -69,9 +69,8 @@ bool stream_links::hear_up(net::connection_id id, link::up& peer) {
   }
   if (one) {
     if (is_mine) table_.note_peer(*one, peer.peer.process);
-    const auto times =
-        peer.peer.protocol_max >= protocol_wide_streams ? strand_.transport->round_trip(id) : std::nullopt;
-    one->handle_up(peer.peer.keeps_streams, std::chrono::microseconds(times ? times->least_us : 0));
+    const auto times = strand_.transport->round_trip(id);
+    one->handle_up(std::chrono::microseconds(times ? times->least_us : 0));
   } else {  // it came up when its patience had just ended
     strand_.transport->close(id, error(errc::closed, "nobody waits for this stream any more"));
   }
@@ -198,9 +197,6 @@ void stream_links::dial(const stream_ptr& one, attempt next) {
         how.mine.purpose = purpose;
         how.mine.stream = key;
         how.mine.goes_on = goes_on;
-        // An older node would take it for an ordinary link, or for one of its
-        // application's streams.
-        how.mine.protocol_min = wanted.asks_past ? protocol_past : protocol_streams;
       });
 }
 
@@ -228,7 +224,7 @@ void stream_links::begin(net::connection_id id, link::up& with, stream_ptr offer
   if (with.certificate) connections_.note_certificate(id, peer.name, std::move(*with.certificate));
   if (!offered) return;
   if (peer.asks_past)
-    serve_past_(std::move(offered), *peer.asks_past, peer.protocol_max);
+    serve_past_(std::move(offered), *peer.asks_past);
   else if (peer.asks_state)
     offer_(state_item{{std::move(offered)}, peer.has});
   else

@@ -25,9 +25,7 @@ class stream_links {
   using answer_t = std::function<void(result<stream_ptr>)>;
 
   /// Somebody wants what was committed behind that position: to be served or refused, on the strand.
-  /// `protocol`: the newest that it speaks.
-  using past_server =
-      std::function<void(stream_ptr to, const recovered_position& behind, std::uint32_t protocol)>;
+  using past_server = std::function<void(stream_ptr to, const recovered_position& behind)>;
 
   /// `offer` takes those that peers have opened, for the application.
   stream_links(const settings& settings, strand& strand, const submissions& submissions,

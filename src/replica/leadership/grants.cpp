@@ -39,7 +39,7 @@ void grants::handle(const peer& from, const lease_request& m) {
 void grants::consider(bool is_recalling) {
   if (!my_.is_leader() || all_.empty()) return;
   const bool is_steady = !is_recalling && my_.views.newest_at <= my_.progress.released() &&
-                         my_.log.epoch_at(my_.progress.released()) == my_.epoch() && my_.knows_leases();
+                         my_.log.epoch_at(my_.progress.released()) == my_.epoch();
   if (is_steady) std::erase_if(all_, [&](const auto& one) { return !my_.is_in_newest(one.first); });
   for (auto& [seat, its] : all_) {
     if (is_steady && its.is_asked) answer(seat, its, pledges_.lease());

@@ -85,11 +85,8 @@ fence_lease pledges::lease() const {
   return {};
 }
 
-// An heir stands only with the log that was offered, so it cannot win once more is committed. An older one
-// also stands with more.
-bool pledges::is_waived() const {
-  return epoch_.offered_upto && (my_.committed() <= *epoch_.offered_upto || !my_.knows_leases());
-}
+// An heir stands only with the log that was offered, so it cannot win once more is committed.
+bool pledges::is_waived() const { return epoch_.offered_upto && my_.committed() <= *epoch_.offered_upto; }
 
 bool pledges::is_answered(const question& ask) const {
   std::vector<seat_id> who{my_.self};
@@ -99,11 +96,8 @@ bool pledges::is_answered(const question& ask) const {
   return my_.wins(who, my_.epoch_dead);
 }
 
-// An older member gives the usual pledge, whatever it is asked for.
 duration pledges::lease_span(const question& ask) const {
-  const duration most =
-      my_.knows_leases() ? my_.settings.suspect_timeout / 2 : usual_span(my_.settings.suspect_timeout);
-  return std::min(ask.span, most) * 4 / 5;
+  return std::min(ask.span, my_.settings.suspect_timeout / 2) * 4 / 5;
 }
 
 void pledges::measure() {
@@ -126,7 +120,6 @@ void pledges::lengthen(duration to) {
 
 duration pledges::span() const {
   const duration usual = usual_span(my_.settings.suspect_timeout);
-  if (!my_.knows_leases()) return usual;
   if (my_.now < epoch_.wanted_until)
     return pledge_for(my_.settings, round_trip(), std::max(usual, epoch_.wanted));
   return is_fitted_ ? pledge_for(my_.settings, round_trip(), usual) : usual;

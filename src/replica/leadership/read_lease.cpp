@@ -79,8 +79,7 @@ void read_lease::send(duration pledge) {
 bool read_lease::may_hold() const {
   const member_delays own = lag_.own();
   return my_.is_follower() && my_.matched() == my_.epoch() && my_.primary.is_primary() &&
-         !my_.identity.arbitrator && my_.knows_leases() && !flow_.is_behind() && !own.is_lagging &&
-         !own.takes_no_clients;
+         !my_.identity.arbitrator && !flow_.is_behind() && !own.is_lagging && !own.takes_no_clients;
 }
 
 bool read_lease::is_wanted() const {

@@ -7,7 +7,6 @@
 
 #include "base/limits.hpp"
 #include "replica/recovery/obstacles.hpp"
-#include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
 
@@ -82,7 +81,7 @@ bool admission::admissible(candidate& c, view& next) {
   if (my_.now - p->direct_at >= my_.settings.inactive_timeout) return false;
   // It could not count here, and is needed where the group is being re-formed.
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
-  if (is_banned(c) || is_put_off(c) || would_get_unsettled_entries(asked)) return false;
+  if (is_banned(c) || is_put_off(c)) return false;
   if (std::string why = my_.views.newest->refusal_for(asked.terms, my_.log.end()); !why.empty()) {
     c.is_refused = true;
     refuse_join(asked.seat, errc::refused, true, std::move(why));
@@ -250,21 +249,6 @@ bool admission::is_put_off(candidate& c) {
                     " asked: joining nodes wait until that is over, which takes a few seconds");
   }
   return true;
-}
-
-// AHEAD 7. An older release takes each committed entry for final. A keeper may be needed to store them,
-// and nobody has written ahead since it stopped.
-bool admission::would_get_unsettled_entries(const join& asked) const {
-  if (asked.speaks.max >= write_ahead_protocol || !knows_tails(*my_.views.newest)) return false;
-  if (my_.views.newest->keepers.names(asked.name)) return false;
-  const position_t stored = my_.progress.released();
-  if (stored < my_.history.founded_at) return true;
-  for (position_t at = stored + 1; at < my_.log.end(); ++at) {
-    const entry &one = my_.log.at(at), &next = my_.log.at(at + 1);
-    const bool is_padding = one.what == kind::noop && next.what == kind::noop && one.epoch == next.epoch;
-    if (is_padding) return true;
-  }
-  return false;
 }
 
 bool admission::refuse_copy(candidate& c, const member& original) {

@@ -63,7 +63,6 @@ class admission {
   bool is_of_other_line(candidate& c, const view& next);
   bool is_banned(candidate& c);
   bool is_put_off(candidate& c);
-  [[nodiscard]] bool would_get_unsettled_entries(const join& asked) const;
   bool refuse_copy(candidate& c, const member& original);
   bool take_in(candidate& c, view& next);
   [[nodiscard]] static predecessor fate_of(const peer* before, const seat_id& seat,

@@ -46,19 +46,14 @@ void requests::ask_again() {
   for (auto& [id, one] : asked_) one.asked_at = time_point{};
 }
 
-// An older member would close the link, and may have joined since the question was asked. And only one leader
-// is asked to hand over: else two requests could send the lead back and forth for ever.
+// Only one leader is asked to hand over: else two requests could send the lead back and forth for ever.
 void requests::refuse_transfers() {
   std::erase_if(asked_, [this](const auto& each) {
     const auto& [id, one] = each;
     const auto* lead = std::get_if<lead_change>(&one.what);
     if (lead == nullptr || my_.leader().is_nil()) return false;
-    const bool is_known = my_.views.newest && my_.views.newest->protocol >= lead_change::protocol;
-    if (is_known && (one.epoch == my_.epoch() || my_.leader() == lead->seat.process)) return false;
-    out_.tell(change_event{id, errc::refused,
-                           is_known ? "another member has become the leader meanwhile: ask again"
-                                    : "a member has an older version, which cannot transfer the leadership: "
-                                      "upgrade all members first"});
+    if (one.epoch == my_.epoch() || my_.leader() == lead->seat.process) return false;
+    out_.tell(change_event{id, errc::refused, "another member has become the leader meanwhile: ask again"});
     return true;
   });
 }

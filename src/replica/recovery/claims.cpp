@@ -47,7 +47,6 @@ claim claims::make() const {
   c.version = claimed_.version;
   c.is_open = is_seeking();
   if (!c.is_open) return c;
-  c.knows_departures = true;
   c.needs_copy = my_.identity.needs_copy;
   c.has_unplaced_state = my_.identity.has_unplaced_state && my_.is_joiner() && reach().history.is_nil();
   c.weight = my_.is_leaving || my_.identity.arbitrator ? std::uint8_t{0}

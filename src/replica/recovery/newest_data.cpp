@@ -102,11 +102,8 @@ void assembly::find_newest_data() {
   const std::vector<one> insiders = present();
   const one* first = find_process(insiders, founder_);
   if (first == nullptr || std::ranges::none_of(all_, [](const one& c) { return c.said->needs_copy; })) return;
-  position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : has(*first);
-  // An older version would compute another plan, and nobody would ever agree.
-  if (std::ranges::all_of(insiders, [](const one& c) { return c.said->knows_departures; }))
-    from = choose_by_data(insiders, from);
-  missing_data_ = find_missing_data(insiders, from);
+  const position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : has(*first);
+  missing_data_ = find_missing_data(insiders, choose_by_data(insiders, from));
 }
 
 // Returns the position that the founder has. An outsider that somebody has promised to follow may have
@@ -131,8 +128,7 @@ position_t assembly::choose_by_data(const std::vector<one>& insiders, position_t
     for (const departure& gone : c.said->known.departures) {
       const one* back = gone.may_have(*base_) == departure::unbounded ? find_named(gone.name) : nullptr;
       const bool has_room = insiders.size() + outsiders_.size() < base::limits::claims_max;
-      if (back != nullptr && back->said->knows_departures && has_room && !is_needed(*back))
-        outsiders_.push_back(back->process);
+      if (back != nullptr && has_room && !is_needed(*back)) outsiders_.push_back(back->process);
     }
   }
   return from;

@@ -167,9 +167,6 @@ struct member_state : role_state, log_state {
     return durability_.second;
   }
 
-  [[nodiscard]] bool knows_leases() const {
-    return views.newest && views.newest->protocol >= lease_request::protocol;
-  }
   /// Nothing behind this may be counted as committed, or in a durable group as stored (LEASE 1).
   [[nodiscard]] position_t held_by_holders() const;
 

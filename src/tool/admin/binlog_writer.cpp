@@ -62,12 +62,14 @@ void binlog_writer::put_query(const std::string& text) {
 void binlog_writer::add(position_t at, std::span<const std::byte> payload, bool is_committed) {
   const std::optional<server_message> said = server_message::of(payload);
   if (!said || said->is_note()) return;
-  if (!is_committed && said->needs_votes) return;  // no ROLLBACK would undo DDL that may have been refused
-  if (!is_committed || said->is_whole()) return put_transaction(at, said->events, is_committed);
-  const auto stream = streams_.try_emplace({std::string(said->server), said->transaction}).first;
+  if (!is_committed && said->fields.has_ddl())
+    return;  // no ROLLBACK would undo DDL that may have been refused
+  if (!is_committed || server_message::is_whole(said->fields.flags()))
+    return put_transaction(at, said->events, is_committed);
+  const auto stream = streams_.try_emplace({said->fields.server(), said->fields.transaction()}).first;
   stream->second.events += said->events;
   stream->second.last = at;
-  if ((said->flags & server_message::ends) == 0) return;
+  if ((said->fields.flags() & server_message::ends) == 0) return;
   put_transaction(at, stream->second.events, true);
   streams_.erase(stream);
 }

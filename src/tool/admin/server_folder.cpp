@@ -1,15 +1,12 @@
 #include "tool/admin/server_folder.hpp"
 
-#include <google/protobuf/io/coded_stream.h>
-#include <google/protobuf/io/zero_copy_stream_impl.h>
-
 #include <algorithm>
-#include <fstream>
 #include <optional>
 #include <string>
 
 #include "engine/history_file/own_history.hpp"
 #include "tool/admin/server_message.hpp"
+#include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/position_file.hpp"
 
 namespace hauberk::tool {
@@ -36,18 +33,6 @@ bool may_be_in_change(const std::filesystem::path& data) {
   return saved->is_in_doubt && saved->change != wsrep::cut_change::none;
 }
 
-/// After its first line comes a `Checkpoint` of proto/wsrep.proto, which begins with the position.
-position_t position_of_checkpoint(const std::filesystem::path& data) {
-  constexpr std::uint32_t position_tag = 1U << 3U;
-  std::ifstream file(data / "hauberk.checkpoint.gvwstate.dat", std::ios::binary);
-  std::string head;
-  if (!std::getline(file, head) || !head.starts_with("hauberk checkpoint 1 ")) return 0;
-  google::protobuf::io::IstreamInputStream rest(&file);
-  google::protobuf::io::CodedInputStream body(&rest);
-  std::uint64_t position = 0;
-  return body.ReadTag() == position_tag && body.ReadVarint64(&position) ? position : 0;
-}
-
 /// Nothing at the end of the file, or at damage.
 std::optional<history::past> next_record(history::ring::cursor& from) {
   auto record = from.next();
@@ -68,7 +53,8 @@ bool has_unfinished_restore(const std::filesystem::path& data) {
 }
 
 server_replay server_replay::of(const std::filesystem::path& data, recovered_position tables) {
-  server_replay made{.checkpoint_at = position_of_checkpoint(data)};
+  server_replay made{.checkpoint_at =
+                         wsrep::checkpoint_file(data).load().value_or(wsrep::wire::Checkpoint()).position()};
   if (tables.history.is_nil()) {
     made.ends_before_change = may_be_in_change(data);
     return made;
@@ -96,8 +82,10 @@ position_t server_replay::end_of(const history::ring& all, position_t tables) co
   const auto take_message = [&](const replica::message_event& one) {
     const auto said = one.position > tables ? server_message::of(one.payload.bytes()) : std::nullopt;
     // Sound tables need a copy then. Those in doubt still get what precedes the voided positions.
-    if (said && said->skips_from != 0)
-      applicable = ends_before_change ? std::clamp(said->skips_from - 1, tables, applicable) : tables;
+    if (said && said->fields.has_skip())
+      applicable = ends_before_change ? std::clamp(std::max<position_t>(said->fields.skip().from(), 1) - 1,
+                                                   tables, applicable)
+                                      : tables;
     if (said && may_be_in_next && said->changes_schema()) applicable = std::min(applicable, one.position - 1);
     if (said && !said->is_note()) may_be_in_next = ends_before_change;
   };

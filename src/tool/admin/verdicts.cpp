@@ -1,6 +1,8 @@
 #include "tool/admin/verdicts.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <numeric>
 
 namespace hauberk::tool {
 namespace {
@@ -12,28 +14,30 @@ constexpr std::uint64_t young_paths = 500'000;
 
 }  // namespace
 
-void verdicts::take(position_t at, const base::seat_id& sender, const server_message& said) {
+void verdicts::take(position_t at, const base::seat_id& sender, const server_message& message) {
+  const wsrep::wire::Message& said = message.fields;
   hear(said);
-  if (said.skips_from != 0) {
-    skip(at, said);
+  if (said.has_skip()) {
+    skip(at, said.skip());
     horizon_ = at;
   }
-  if (said.vote) count(*said.vote);
-  if (said.is_note()) return;
-  const bool is_change = (said.flags & server_message::isolated) != 0;
-  const bool is_tested = !is_change && (said.flags & server_message::rolls_back) == 0;
-  const source by = is_change ? source() : source(sender, said.lapses);
-  const bool is_young = said.seen >= horizon_ && at - said.seen < young_positions;
-  const bool has_met_none = said.seen >= (by == last_source_ ? last_touch_of_others_ : last_touch_);
+  if (said.has_vote()) count(said.vote());
+  if (message.is_note()) return;
+  const bool is_change = (said.flags() & server_message::isolated) != 0;
+  const bool is_tested = !is_change && (said.flags() & server_message::rolls_back) == 0;
+  const source by = is_change ? source() : source(sender, said.lapses());
+  const bool is_young = said.seen() >= horizon_ && at - said.seen() < young_positions;
+  const bool has_met_none = said.seen() >= (by == last_source_ ? last_touch_of_others_ : last_touch_);
   waiting_.emplace_back(
       at, write_set{.at = at,
-                    .flags = said.flags,
-                    .name = {std::string(said.server), said.transaction},
+                    .flags = said.flags(),
+                    .name = {said.server(), said.transaction()},
                     .is = !is_tested || (is_young && has_met_none) ? verdict::passed : verdict::unknown,
                     .may_be_resent = !is_young,
-                    .decision = said.needs_votes ? std::optional(verdict::unknown) : std::nullopt});
+                    .decision = said.has_ddl() ? std::optional(verdict::unknown) : std::nullopt});
   note_touch(at, by);
-  paths_ += said.paths;
+  paths_ += static_cast<std::uint64_t>(said.shared_size() + said.reference_size() + said.update_size() +
+                                       said.exclusive_size());
   if (paths_ < young_paths) return;
   paths_ = 0;
   horizon_ = at;
@@ -51,37 +55,39 @@ void verdicts::take(position_t at, membership view, std::optional<std::uint64_t>
   horizon_ = at;
 }
 
-void verdicts::hear(const server_message& said) {
-  auto one = std::ranges::upper_bound(waiting_, said.told_after, {}, &std::pair<position_t, entry>::first);
-  for (; one != waiting_.end() && one->first <= said.told_upto; ++one)
+void verdicts::hear(const wsrep::wire::Message& said) {
+  std::vector<position_t> refused;
+  std::inclusive_scan(said.refused().begin(), said.refused().end(), std::back_inserter(refused), std::plus(),
+                      said.told_after());
+  auto one = std::ranges::upper_bound(waiting_, said.told_after(), {}, &std::pair<position_t, entry>::first);
+  for (; one != waiting_.end() && one->first <= said.told_upto(); ++one)
     if (auto* const set = std::get_if<write_set>(&one->second))
-      set->is = std::ranges::binary_search(said.refused, set->at) ? verdict::refused : verdict::passed;
+      set->is = std::ranges::binary_search(refused, set->at) ? verdict::refused : verdict::passed;
 }
 
 // If its origin is gone before it has decided, the first vote of another server tells what they did.
-void verdicts::count(const server_message::ddl_vote& vote) {
-  using ddl_vote = server_message::ddl_vote;
+void verdicts::count(const wsrep::wire::DdlVote& vote) {
+  const bool is_result = vote.kind() == wsrep::wire::DdlVote::RESULT;
   const auto found =
-      std::ranges::lower_bound(waiting_, vote.change, {}, &std::pair<position_t, entry>::first);
+      std::ranges::lower_bound(waiting_, vote.change(), {}, &std::pair<position_t, entry>::first);
   auto* const ddl = found == waiting_.end() ? nullptr : std::get_if<write_set>(&found->second);
-  if (ddl == nullptr || ddl->at != vote.change) return;
+  if (ddl == nullptr || ddl->at != vote.change()) return;
   if (ddl->decision == verdict::unknown)
     ddl->decision =
-        vote.is == ddl_vote::run || vote.is == ddl_vote::result ? verdict::passed : verdict::refused;
-  if (vote.is == ddl_vote::result)
-    ddl->successes_over_failures += vote.has_failed && !vote.is_partial ? -1 : 1;
+        is_result || vote.kind() == wsrep::wire::DdlVote::RUN ? verdict::passed : verdict::refused;
+  if (is_result) ddl->successes_over_failures += vote.has_failed() && !vote.is_partial() ? -1 : 1;
 }
 
 // It counts unless a server was admitted behind the view that it names. It also voids earlier skips.
-void verdicts::skip(position_t at, const server_message& said) {
-  if (admitting_view_ && admitting_view_ != said.skip_view) return;
+void verdicts::skip(position_t at, const wsrep::wire::Skip& said) {
+  if (admitting_view_ && admitting_view_ != said.view()) return;
   for (auto& [position, one] : waiting_) {
     auto* const set = std::get_if<write_set>(&one);
     if (set == nullptr) continue;
-    const bool is_within = position >= said.skips_from;
+    const bool is_within = position >= said.from();
     if (!admitting_view_)
       set->may_be_void = set->may_be_void || is_within;
-    else if (is_within || set->voided_by >= said.skips_from)
+    else if (is_within || set->voided_by >= said.from())
       set->voided_by = is_within ? at : 0;
   }
 }

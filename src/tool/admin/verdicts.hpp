@@ -41,7 +41,7 @@ class verdicts {
   /// `first`: the first position of the file.
   explicit verdicts(position_t first) : horizon_(first - 1) {}
 
-  void take(position_t at, const base::seat_id& sender, const server_message& said);
+  void take(position_t at, const base::seat_id& sender, const server_message& message);
   /// `admits`: its number, if it admits a member.
   void take(position_t at, membership view, std::optional<std::uint64_t> admits);
   /// The oldest entry, once nothing more will be heard of it.
@@ -50,9 +50,9 @@ class verdicts {
  private:
   using source = std::pair<base::seat_id, std::uint64_t>;  // whose locks keep its write sets apart
 
-  void hear(const server_message& said);
-  void count(const server_message::ddl_vote& vote);
-  void skip(position_t at, const server_message& said);
+  void hear(const wsrep::wire::Message& said);
+  void count(const wsrep::wire::DdlVote& vote);
+  void skip(position_t at, const wsrep::wire::Skip& said);
   void note_touch(position_t at, const source& by);
 
   std::deque<std::pair<position_t, entry>> waiting_;

@@ -276,8 +276,8 @@ visitor visitor_of(const config& options, own_policy by, std::int64_t now) {
   made.follows_durability = values.follows_durability;
   made.dial_patience = std::chrono::duration_cast<std::chrono::milliseconds>(values.sockets.dial_timeout);
   made.patience = std::chrono::duration_cast<std::chrono::milliseconds>(values.handshake_timeout);
-  made.mine.protocol_min = engine::protocol_min;
-  made.mine.protocol_max = engine::protocol_max;
+  made.mine.protocol_min = replica::own_protocols.min;
+  made.mine.protocol_max = replica::own_protocols.max;
   made.mine.group = values.group;
   made.mine.name = values.name;
   made.mine.process = draw_process();

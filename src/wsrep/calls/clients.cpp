@@ -6,10 +6,12 @@
 #include <string>
 #include <utility>
 
+#include "base/format.hpp"
 #include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
+#include "wsrep/server/ddl_support.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -134,6 +136,24 @@ abi::status clients::order(const std::shared_ptr<transaction>& one, bool is_abor
   }
 }
 
+// MariaDB lets an applier wait for LOCK TABLES, and does not see that this session waits for the applier.
+bool clients::keeps_change(transaction& one) {
+  std::unique_lock hold(one.mutex);
+  if (one.end != fate::passed) return true;
+  hold.unlock();
+  const std::uint64_t standstills = of_.lock_standstills;
+  while (of_.lock_standstills == standstills)
+    if (of_.applied.wait(one.at - 1, &one.is_aborted, os::now() + 100ms) != gate::end::timed_out) return true;
+  hold.lock();
+  if (one.is_aborted) return true;
+  one.end = fate::lost;  // so it can no longer be aborted, or replayed
+  of_.host.log(log_level::warning,
+               fmt::format("replication may wait for the LOCK TABLES of connection {}, which waits for "
+                           "replication. Its statement gets error 1180. Make dumps with --skip-add-locks",
+                           one.client));
+  return false;
+}
+
 // A server that disconnects closes all connections right after its last view, and tells the provider nothing
 // of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
 // process may stand still.
@@ -174,7 +194,14 @@ abi::status clients::certify(std::uint64_t client, const abi::handle& handle, st
   if (ddl_option_ != ddl_option::no) add_mapped_tables(one->content);
   seal(*one);
   pace_.wait(one->is_aborted);
+  one->has_standby = !is_part(flags) && !one->source && has_table_locks(of_.host.names);
   if (const abi::status sent = order(one, true); sent != abi::ok) return sent;
+  if (one->has_standby) {
+    const bool is_kept = keeps_change(*one);
+    if (!is_kept) of_.out.note_lapse();
+    one->is_handed_over.put(!is_kept);
+    if (!is_kept) return abi::connection_failed;
+  }
   // The server prepares it next. An abort, or the loss of an earlier one, is noticed below or in
   // `enter_commit`.
   if (of_.prepares.is_needed(of_.is_durable) && !one->creates_table && !one->is_aborted &&

@@ -58,6 +58,8 @@ class clients {
   abi::status order(const std::shared_ptr<transaction>& one, bool is_abortable);
   /// Waits for the turn of a transaction that creates a table, and notes it as a change. False: it has none.
   [[nodiscard]] bool begin_creation(const transaction& one, const std::atomic<bool>* is_aborted);
+  /// For one that `has_standby`, once its fate is known: waits for its turn. False: that would never come.
+  [[nodiscard]] bool keeps_change(transaction& one);
   /// For a client whose change may be committed elsewhere, where its server has no error that says so. True:
   /// the server has closed the connection. False: only the server's end keeps a wrong answer from the client.
   /// Unless the call `may_fail`, the process ends in the first case, too.
@@ -73,6 +75,8 @@ class clients {
   /// Makes it ready to be sent.
   abi::status fill(open_statement& statement, std::span<const abi::key> keys,
                    std::span<const abi::buffer> data);
+  /// Its session is within LOCK TABLES, and cannot wait for its turn.
+  void give_up(open_statement& statement);
   /// Once its fate is known. False: it must not run.
   [[nodiscard]] bool take_turn(open_statement& statement);
   [[nodiscard]] bool begin_change(open_statement& statement);

@@ -9,6 +9,7 @@
 
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/binlog_events.hpp"
+#include "wsrep/server/ddl_support.hpp"
 
 namespace hauberk::wsrep {
 
@@ -20,6 +21,7 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
   if (!is_new(change)) return abi::connection_failed;
   change.client = client;
   change.flags = flags | abi::isolated;
+  change.has_standby = has_table_locks(of_.host.names);
   if (const abi::status filled = fill(statement, keys, data); filled != abi::ok) return filled;
   {
     const schema_hold::announcement announced(of_.schema);
@@ -28,6 +30,11 @@ abi::status clients::begin_alone(std::uint64_t client, std::span<const abi::key>
       tell_client(of_.host.names, "This statement is larger than the provider's option repl.max_ws_size");
     if (sent != abi::ok) return sent;
     if (change.end != fate::passed && change.end != fate::lost) return abi::connection_failed;
+    if (change.has_standby && !keeps_change(change)) {
+      give_up(statement);
+      return abi::connection_failed;
+    }
+    change.is_handed_over.put(false);
     if (!take_turn(statement)) return abi::connection_failed;
   }
   describe(change, about);
@@ -50,7 +57,8 @@ abi::status clients::fill(open_statement& statement, std::span<const abi::key> k
   const sql_text text = last_statement(events);
   for (const abi::key& key : keys) change.content.keys.add({key.parts, key.count}, abi::exclusive);
   const ddl_kind kind = ddl_kind::of(text);
-  const bool is_ddl = of_.host.card.votes_on_ddl && !kind.changes_rows && !kind.changes_nothing;
+  const bool is_ddl = of_.host.card.votes_on_ddl && !kind.changes_rows && !kind.changes_nothing &&
+                      !of_.folder.files_of_tables.is_idle(text);
   if (is_ddl && !may_send(of_.host.names, text, keys)) return abi::connection_failed;
   if (const abi::status waited = of_.out.await_open_tables(change); waited != abi::ok) return waited;
   if (is_ddl && !await_turn_to_send(of_)) return abi::connection_failed;
@@ -64,6 +72,17 @@ abi::status clients::fill(open_statement& statement, std::span<const abi::key> k
   const bool may_be_skipped = change.ddl && !change.ddl->runs_if_orphaned();
   seal(change, may_be_skipped ? std::nullopt : choose_nonblocking(of_, ddl_option_, change));
   return abi::ok;
+}
+
+void clients::give_up(open_statement& statement) {
+  transaction& change = *statement.change;
+  if (statement.origin) statement.origin->cancel();
+  change.is_handed_over.put(!statement.origin);
+  if (statement.origin) cancel(change);
+  tell_client(of_.host.names,
+              std::string("Replication waits for a LOCK TABLES, and this statement for replication. ") +
+                  (statement.origin ? "It has had no effect" : "The cluster runs it without this session") +
+                  ". Run UNLOCK TABLES, and make dumps with --skip-add-locks");
 }
 
 bool clients::take_turn(open_statement& statement) {
@@ -91,6 +110,8 @@ bool clients::take_turn(open_statement& statement) {
 bool clients::begin_change(open_statement& statement) {
   transaction& change = *statement.change;
   const bool may_be_skipped = change.ddl && !change.ddl->runs_if_orphaned();
+  if (!change.nonblocking && !statement.origin)
+    return of_.begin_decided_change(change.at, change.content.data(), change.source.has_value());
   if (!change.nonblocking)
     return of_.begin_change(change.at, change.content.data(), change.source.has_value(), may_be_skipped);
   change.nonblocking->may_meet_parts = change.is_ended_by_applier;
@@ -125,7 +146,10 @@ abi::status clients::end_alone(std::uint64_t client, const abi::buffer* error) {
   const bool is_told_of_success = outcome && outcome->error == 0;
   if (beside) beside->end_escort();
   const bool is_void = origin && origin->decide(*outcome);
-  if (origin && !beside) is_applied = follows_verdict(*change, *outcome, is_void);
+  if (origin && !beside) {
+    of_.folder.sync_change_or_fail();  // while the others run it
+    is_applied = follows_verdict(*change, *outcome, is_void);
+  }
   if (beside) beside->end(outcome);
   if (!beside || !beside->has_passed()) end_turn(*change, is_applied);
   const bool is_confirmed = beside ? await_end(change->at) : is_applied;

@@ -18,7 +18,6 @@ constexpr std::size_t statement_bytes_max = 1U << 20U;
 std::string obstacle_in_cluster(const node& at, ddl_option option) {
   if (std::string why = obstacle_to_passing(at.host.names); !why.empty()) return why;
   for (const server_card& one : at.ask(&views::shown).members) {
-    if (one.lets_commits_pass == passing::unknown) return one.name + " has an older version of the provider";
     if (one.lets_commits_pass == passing::never)
       return one.name +
              " has wsrep_gtid_mode or slave_skip_errors, or a release of MariaDB that does not allow it";

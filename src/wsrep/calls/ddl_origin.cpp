@@ -158,11 +158,15 @@ bool ddl_origin::names_only_logs() const {
 bool ddl_origin::may_run() {
   const std::string why = why_refused();
   if (why.empty()) return true;
+  cancel();
+  tell_client(names_, why);
+  return false;
+}
+
+void ddl_origin::cancel() {
   wire::DdlVote vote;
   vote.set_kind(wire::DdlVote::CANCEL);
   node_.vote_on_ddl(ddl_.at, vote);
-  tell_client(names_, why);
-  return false;
 }
 
 std::string ddl_origin::why_refused() {

@@ -36,6 +36,8 @@ class ddl_origin {
 
   /// In its turn, before it runs. False: it is refused, and no server runs it.
   [[nodiscard]] bool may_run();
+  /// In place of that, at any time: no server runs it.
+  void cancel();
   /// From now on the others may run it, too, if it takes long.
   void start_timer();
   /// Right after it has run: tells the others what to do. True if it has surely left no trace here.

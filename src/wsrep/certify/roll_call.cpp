@@ -109,8 +109,7 @@ way_out roll_call::decide(position_t next, bool is_apart) const {
       if (is_before_me(name, other)) return {way_out::kind::copy, name};
     } else if (has_more(other, lacked)) {
       return {way_out::kind::copy, name};
-    } else if (is_apart || other.stand == wire::UNTOLD ||
-               (other.stand == wire::BEHIND && is_before_me(name, other))) {
+    } else if (is_apart || (other.stand == wire::BEHIND && is_before_me(name, other))) {
       is_my_turn = false;  // that one goes on, skips, or leaves for a copy
     }
   }

@@ -58,6 +58,9 @@ struct transaction {
   std::optional<binlog_gtid> source;  ///< see source_position.hpp
   std::optional<wire::Ddl> ddl;       ///< its origin runs it first
   bool is_compared = false;           ///< DDL: see `apply_error`
+  /// Its session is within LOCK TABLES, so an applier stands by to take it over: see `standby_task`.
+  bool has_standby = false;
+  os::mailbox<bool> is_handed_over;
 
   /// By a change of the stream that needs its locks. Only ever set.
   std::atomic<bool> is_aborted{false};

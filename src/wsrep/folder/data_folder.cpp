@@ -361,6 +361,10 @@ void data_folder::expect_change(const sql_text& statement) {
   scope_ = files_of_tables.scope_of(statement);
 }
 
+void data_folder::sync_change_or_fail() {
+  if (!with([this](const folder_state& /*state*/) { return sync_changes(); })) fail_();
+}
+
 void data_folder::sync_or_fail() {
   const auto sync_all = [this](const folder_state& /*state*/) {
     return note_sync(changed_files_.run(), tables_folder()) && sync_tables();

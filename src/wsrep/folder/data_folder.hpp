@@ -73,6 +73,8 @@ class data_folder final : private folder_disk {
   void expect_change(const sql_text& statement);
   /// All that changes of the schema have written.
   void sync_or_fail();
+  /// What that one has written, so that its end has little to sync.
+  void sync_change_or_fail();
   /// Only its commits, and their position.
   void sync_tables_or_fail();
   /// Before the server opens its tables: InnoDB's files are no longer those whose position was read.

@@ -81,6 +81,25 @@ std::optional<std::string> table_files::path_of(const table_name& name) const {
   return database != "mysql" && has_own_file(path) ? std::optional(path) : std::nullopt;
 }
 
+bool table_files::is_idle(const sql_text& statement) const {
+  sql_words words(statement);
+  const auto take_all = [&words](sql_words::choice phrase) {
+    sql_words rest = words;
+    const bool is_there = std::ranges::all_of(phrase, [&](std::string_view one) { return rest.take({one}); });
+    if (is_there) words = rest;
+    return is_there;
+  };
+  const bool creates = take_all({"CREATE", "TABLE", "IF", "NOT", "EXISTS"});
+  const bool drops = !creates && take_all({"DROP", "TABLE", "IF", "EXISTS"});
+  if (!creates && !drops && !take_all({"ALTER", "TABLE"})) return statement.text == empty_statement;
+  const table_name name = take_qualified_name(words, statement);
+  const bool is_named = !name.database.empty() && !name.table.empty() && is_ascii(name.database + name.table);
+  if (!is_named || names_.name_case == nullptr || *names_.name_case > 1) return false;
+  if (creates) return !os::is_missing(definition_path(name));
+  if (drops) return words.is_at_end() && os::is_missing(definition_path(name));
+  return words.take({"DISABLE", "ENABLE"}) && words.take({"KEYS"}) && words.is_at_end() && path_of(name);
+}
+
 std::string table_files::database_path(const std::string& name) const {
   return folder_ + "/" + names_.file_name_of(name);
 }

@@ -32,6 +32,10 @@ class table_files {
   /// `is_recovered`: the server has opened its tables. Until then it may still complete the statement.
   [[nodiscard]] table_effect effect_since(const table_before& before, bool is_recovered) const;
 
+  /// It will find nothing to do: the table that it may create is there, the one that it may drop is not, or
+  /// it switches the keys of an InnoDB table. Dumps and programs that start send many of these.
+  [[nodiscard]] bool is_idle(const sql_text& statement) const;
+
   /// As `table_before::path`. Nothing unless it is an InnoDB table with one file of its own.
   [[nodiscard]] std::optional<std::string> path_of(const table_name& name) const;
   [[nodiscard]] std::string database_path(const std::string& name) const;

@@ -295,6 +295,16 @@ bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_sou
   });
 }
 
+// Even an idle statement is logged, and aborts streamed transactions.
+bool node::begin_decided_change(position_t at, const abi::buffer& events, bool is_of_source) {
+  const auto may_be_on = [](const auto* flag) { return flag == nullptr || *flag; };
+  const bool leaves_no_trace = folder.files_of_tables.is_idle(last_statement(events)) && !is_of_source &&
+                               !may_be_on(host.names.has_binary_log) && !may_be_on(host.names.gtids.is_on) &&
+                               folder.with(&folder_state::servers_with_parts).empty();
+  if (!leaves_no_trace) return begin_change(at, events, is_of_source);
+  return begin_change(at, events, [&](const std::optional<table_before>& /*before*/) { return true; });
+}
+
 bool node::begin_change(position_t at, const abi::buffer& events,
                         const std::function<bool(std::optional<table_before>)>& note) {
   schema.begin_change();

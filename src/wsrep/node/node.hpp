@@ -57,10 +57,12 @@ class node {
   apply_queue queue;
   std::atomic<int> appliers{0};  ///< threads of the server that serve the queue
   std::atomic<std::uint64_t> appliers_begun{0};
+  /// How often replication was found to stand still while it waits for the lock of a table.
+  std::atomic<std::uint64_t> lock_standstills{0};
   schema_hold schema;
   commit_hold commits;
   os::mutex awaiting_verdict;  ///< see ddl_verdict.cpp
-  running_ddl ddl{host.names};
+  running_ddl ddl{host.names, folder.files_of_tables};
   baton turn;  ///< taken for each event, and for as long as the server wants all to hold still
   os::mailbox<abi::status> connected;  ///< what `connect` returns
   std::stop_source joining;            ///< a new one with each `connect`
@@ -148,6 +150,8 @@ class node {
   /// `may_be_skipped`: by the others, if this server crashes. Its effect is then no reason to go on after it.
   [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events, bool is_of_source,
                                   bool may_be_skipped = false);
+  /// The same for one that awaits no verdict. If it leaves no trace, a crash within it raises no doubt.
+  [[nodiscard]] bool begin_decided_change(position_t at, const abi::buffer& events, bool is_of_source);
   /// The same, and `note` writes it to the folder.
   [[nodiscard]] bool begin_change(position_t at, const abi::buffer& events,
                                   const std::function<bool(std::optional<table_before>)>& note);

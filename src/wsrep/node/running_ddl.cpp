@@ -9,6 +9,7 @@ namespace hauberk::wsrep {
 void running_ddl::begin_for_client(position_t at, const abi::buffer& events, bool is_compared) {
   events_ = events;
   is_compared_ = is_compared;
+  is_idle_ = files_.is_idle(last_statement(events));
   is_origin_first_ = may_have_ended_streams_ = false;
   const void* const own = names_.session_id == nullptr ? nullptr : names_.own_session();
   session_ = own == nullptr ? 0 : names_.session_id(own);
@@ -48,6 +49,7 @@ std::optional<apply_error> running_ddl::error_at(position_t at, const abi::buffe
   if (made.words.empty() && made.error.code == 0) return std::nullopt;
   if (is_ddl) {
     made.kind = ddl_kind::of(last_statement(events_));
+    made.kind.changes_nothing = made.kind.changes_nothing || (is_idle_ && !outcome_);
     made.setting = reported_ ? reported_->setting() : ignored_errors::of(names_);
     made.is_compared = is_compared_;
     made.is_origin_first = is_origin_first_;

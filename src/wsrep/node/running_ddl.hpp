@@ -8,13 +8,14 @@
 #include "hauberk/events.hpp"
 #include "wsrep/core/apply_error.hpp"
 #include "wsrep/folder/folder_state.hpp"
+#include "wsrep/folder/table_files.hpp"
 #include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
 
 class running_ddl {
  public:
-  explicit running_ddl(const server_exports& names) : names_(names) {}
+  running_ddl(const server_exports& names, const table_files& files) : names_(names), files_(files) {}
 
   /// `events` stay valid until `end`. A client's error is still there at the end of its statement.
   void begin_for_client(position_t at, const abi::buffer& events, bool is_compared);
@@ -42,11 +43,12 @@ class running_ddl {
 
  private:
   const server_exports& names_;
+  const table_files& files_;
   std::atomic<std::uint64_t> session_{0};
   std::atomic<bool> may_have_ended_streams_{false};
   std::atomic<position_t> at_{0};  // only the thread at this position uses the rest
   abi::buffer events_{nullptr, 0};
-  bool is_compared_ = false, has_other_name_case_ = false, is_origin_first_ = false;
+  bool is_compared_ = false, has_other_name_case_ = false, is_origin_first_ = false, is_idle_ = false;
   std::optional<reported_errors> reported_;
   std::optional<ddl_outcome> outcome_;
 };

@@ -35,13 +35,14 @@ void table_lock_watch::run() {
       of_.host.log(log_level::warning,
                    "DDL has waited 10 s for a table that a client has locked here, and others wait for that "
                    "DDL. End that client's LOCK TABLES");
+    const bool may_hold_up_cluster = is_long_standstill && now.has_replicated_work;
+    if (may_hold_up_cluster) ++of_.lock_standstills;
     const bool is_ddl_held_up = blocked_looks != 0 && blocked_looks % looks_until_warning == 0;
-    if (is_ddl_held_up || (is_long_standstill && !is_in_ddl && now.has_replicated_work)) of_.out.end_delays();
+    if (is_ddl_held_up || (may_hold_up_cluster && !is_in_ddl)) of_.out.end_delays();
     for (const auto& [session, locks] : now.lockers) {
       // To read, it holds a weaker lock while it waits, and the DDL needs that at its end.
       const bool will_meet_ddl =
           is_in_ddl && locks == table_locks::some_to_read && earlier.lockers.contains(session);
-      const bool may_hold_up_cluster = is_long_standstill && now.has_replicated_work;
       if ((will_meet_ddl || may_hold_up_cluster) && interrupt_statement(of_.host.names, session))
         of_.host.log(log_level::warning,
                      "interrupts the LOCK TABLES of connection " + std::to_string(session) +

@@ -14,7 +14,9 @@ void lock_waits::take_row(std::span<const char* const> row, std::uint64_t sessio
   const auto text = [&](std::size_t column) -> std::string_view {
     return column < row.size() && row[column] != nullptr ? row[column] : "";
   };
-  if (text(state) != "Waiting for table metadata lock") return;
+  // Another thread that looks at the lock's waiters gives replicated work the second state.
+  if (text(state) != "Waiting for table metadata lock" && text(state) != "Waiting to execute in isolation")
+    return;
   std::uint64_t session = 0;
   std::from_chars(text(id).data(), text(id).data() + text(id).size(), session);
   if (const table_locks locks = table_locks_of(text(statement)); locks != table_locks::none)

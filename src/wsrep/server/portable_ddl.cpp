@@ -112,7 +112,8 @@ bool may_grant_in_part(const server_exports& names, const sql_text& statement) {
 bool may_choose_old_plugin(const server_exports& names, const sql_text& statement) {
   const void* const variable = names.variable("old_passwords");
   const auto is_on = [](const void* flag) { return flag != nullptr && *static_cast<const bool*>(flag); };
-  const bool is_sessions_choice = is_on(names.value(variable, names.own_session())) && !is_on(names.value(variable));
+  const bool is_sessions_choice =
+      is_on(names.value(variable, names.own_session())) && !is_on(names.value(variable));
   sql_words words = sql_words::behind_settings(statement);
   const bool may_create = subject_of(statement) == ddl_subject::account &&
                           (words.is({"GRANT"}) ? words.take_through({"TO"}) : words.is({"CREATE"}));

@@ -13,7 +13,7 @@ std::string server_card::text() const {
   made.set_incoming(incoming.substr(0, 255));
   made.set_protocol(protocol);
   made.set_started(started);
-  made.set_has_arbitrators_last(has_arbitrators_last);
+  made.set_has_arbitrators_last(true);
   made.set_compares_ddl(compares_ddl);
   made.set_passing(static_cast<wire::Card::Passing>(lets_commits_pass));
   made.set_encrypts_tables(encrypts_tables);
@@ -34,7 +34,6 @@ server_card server_card::of(const member& one) {
     made.incoming = said.incoming();
     made.protocol = said.protocol();
     made.started = said.started();
-    made.has_arbitrators_last = said.has_arbitrators_last();
     made.encrypts_tables = said.encrypts_tables();
     if (said.has_gtid_domain()) made.founds_with = gtid_origin{said.gtid_domain(), said.gtid_server()};
   } else {
@@ -60,13 +59,10 @@ std::vector<server_card> sorted_cards(const view& from) {
   std::vector<server_card> made, arbitrators;
   for (const member& one : from.members)
     (one.arbitrator ? arbitrators : made).push_back(server_card::of(one));
-  const bool are_last = std::ranges::all_of(made, &server_card::has_arbitrators_last);
-  const auto servers = static_cast<std::ptrdiff_t>(made.size());
-  made.insert(made.end(), arbitrators.begin(), arbitrators.end());
   const auto is_before = [](const server_card& a, const server_card& b) { return a.is_before(b); };
-  const auto border = are_last ? made.begin() + servers : made.end();
-  std::sort(made.begin(), border, is_before);
-  std::sort(border, made.end(), is_before);
+  std::ranges::sort(made, is_before);
+  std::ranges::sort(arbitrators, is_before);
+  made.insert(made.end(), arbitrators.begin(), arbitrators.end());
   return made;
 }
 

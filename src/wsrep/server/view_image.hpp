@@ -27,8 +27,7 @@ struct server_card {
   std::uint32_t protocol = 0;
   std::uint64_t started = 0;  ///< ms since 1970
   std::optional<gtid_origin> founds_with{};
-  bool has_arbitrators_last = true;  ///< earlier versions have them first
-  bool compares_ddl = false;         ///< it calls no DDL a success that has failed there, or was skipped
+  bool compares_ddl = false;  ///< it calls no DDL a success that has failed there, or was skipped
   passing lets_commits_pass = passing::unknown;
   bool encrypts_tables = false;
   bool votes_on_ddl = false;  ///< see `ddl_votes`

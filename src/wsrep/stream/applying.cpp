@@ -118,6 +118,13 @@ bool follows_verdict(node& at, position_t change, const std::optional<ddl_outcom
   return false;
 }
 
+/// Nothing if the server fails first.
+std::optional<bool> await_client(const node& at, os::mailbox<bool>& word) {
+  std::optional<bool> said;
+  while (!said && !at.has_failed()) said = word.take(os::now() + std::chrono::milliseconds(100));
+  return said;
+}
+
 void fail_to_apply(node& at, position_t position) {
   if (at.has_failed()) return;  // it has said why
   at.decide(&failures::fail_for_good, "the transaction at position " + std::to_string(position) +
@@ -143,6 +150,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   const recovered_position where{from_abi(set.about.at.history), set.at};
   if ((set.flags & abi::rolls_back) != 0 && !at.pass_without_commit(where)) return at.lose(set.at);
   std::optional<ddl_status> plan;
+  if (set.ddl && at.is_durable) at.folder.sync_tables_or_fail();  // while the origin runs it
   if (set.ddl && !(plan = await_decision(at, set.at, set.nonblocking.has_value()))) return;
   const ddl_turn turn(at, set.at, plan.has_value());
   if (plan && plan->decided == ddl_status::decision::cancel) return at.pass(set.at);
@@ -158,7 +166,9 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   if (plan && !is_skipped && !plan->replacement.empty()) rewrite(with_statement(data, plan->replacement));
   std::optional<nonblocking_ddl> beside;
   const auto begin = [&] {
-    if (!set.nonblocking) return at.begin_change(set.at, data, set.source.has_value());
+    const bool is_undecided = set.creates_table || (plan && !plan->is_final);
+    if (!set.nonblocking && is_undecided) return at.begin_change(set.at, data, set.source.has_value());
+    if (!set.nonblocking) return at.begin_decided_change(set.at, data, set.source.has_value());
     const auto at_origin = is_skipped ? std::optional(plan->verdict) : std::nullopt;
     return beside.emplace(at, true).begin(set.at, data, *set.nonblocking, at_origin);
   };
@@ -220,9 +230,8 @@ task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_po
   one.at = where.position;
   one.after = where.position - 1;
   one.run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
-    std::optional<bool> has_run;
-    while (!(has_run = mine->released.take(os::now() + std::chrono::milliseconds(100))))
-      if (at.has_failed()) return at.lose(where.position);
+    const std::optional<bool> has_run = await_client(at, mine->released);
+    if (!has_run) return at.lose(where.position);
     if (!*has_run) return;
     // After a crash the server drops the table until it has noted the statement's end.
     if (mine->creates_table) at.folder.doubt_for_a_while();
@@ -233,6 +242,17 @@ task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_po
     at.fail("the position of a client's change of the schema could not be written");
   };
   return one;
+}
+
+task standby_task(node& at, std::shared_ptr<transaction> mine, task to_apply, std::optional<task> to_end) {
+  to_apply.run = [&at, mine = std::move(mine), position = to_apply.at, apply = std::move(to_apply.run),
+                  to_end = std::move(to_end)](void* applier, bool& is_last) {
+    const std::optional<bool> is_handed_over = await_client(at, mine->is_handed_over);
+    if (!is_handed_over) return at.lose(position);
+    if (*is_handed_over) return apply(applier, is_last);
+    if (to_end) to_end->run(applier, is_last);
+  };
+  return to_apply;
 }
 
 task checkpoint_task(node& at, wire::Checkpoint checkpoint, const recovered_position& where) {

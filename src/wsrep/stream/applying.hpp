@@ -33,6 +33,9 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last);
 /// for a table that a transaction has created, and may have void parts to drop.
 task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where);
 
+/// For a change of a client here that may have to give it up. It runs `to_apply` then, and else `to_end`.
+task standby_task(node& at, std::shared_ptr<transaction> mine, task to_apply, std::optional<task> to_end);
+
 /// The barrier for a checkpoint, at the position of a note behind it.
 task checkpoint_task(node& at, wire::Checkpoint checkpoint, const recovered_position& where);
 

@@ -323,9 +323,14 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     mine->nonblocking = among.nonblocking;
     const bool is_awaited = mine->settle(end, at, has_passed ? judged.after : order_.index().known_after());
     if (end == fate::refused) ++of_.counted.refused;
-    if (has_passed && is_awaited && mine->is_ended_by_applier)
-      push(ending_task(of_, mine, {of_.history(), at}));
-    if (has_passed && is_awaited) return;  // who waits for it passes its position
+    if (has_passed && is_awaited) {  // who waits for it passes its position
+      std::optional<task> rest;
+      if (mine->is_ended_by_applier) rest = ending_task(of_, mine, {of_.history(), at});
+      if (mine->has_standby)
+        rest = standby_task(of_, mine, task_of(one, got, judged.after, std::move(among)), std::move(rest));
+      if (rest) push(std::move(*rest));
+      return;
+    }
   }
   const bool is_first = (said.flags() & abi::begins) != 0;
   if (has_passed && is_void && is_first) of_.voided.add(said.transaction(), false);
@@ -334,14 +339,14 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   // From an earlier stay of this process. No view need lack this server, so none would end that transaction.
   if (is_part(said.flags()) && is_first && from_abi(server_of(one, said)) == of_.host.card.server)
     of_.voided.add(said.transaction(), true);
-  queue_set(one, got, judged.after, std::move(among));
-}
-
-void stream_reader::queue_set(const ordered& one, const received_set& got, position_t after,
-                              ddl_order among) {
-  const wire::Message& said = got.said;
   ++of_.counted.received;
   of_.counted.received_bytes += got.data.size();
+  of_.counted.queued.add(of_.queue.size());
+  push(task_of(one, got, judged.after, std::move(among)));
+}
+
+task stream_reader::task_of(const ordered& one, const received_set& got, position_t after, ddl_order among) {
+  const wire::Message& said = got.said;
   remote_set set{one.at,
                  said.flags(),
                  said.creates_table(),
@@ -356,13 +361,12 @@ void stream_reader::queue_set(const ordered& one, const received_set& got, posit
                  among.needs_statement,
                  std::move(among.nonblocking),
                  said.has_ddl() ? std::optional(said.ddl()) : std::nullopt};
-  of_.counted.queued.add(of_.queue.size());
-  push({.at = one.at,
-        .after = after,
-        .bytes = got.data.size(),
-        .run = [&at = of_, set = std::move(set)](void* applier, bool& is_last) {
-          apply(at, applier, set, is_last);
-        }});
+  return {.at = one.at,
+          .after = after,
+          .bytes = got.data.size(),
+          .run = [&at = of_, set = std::move(set)](void* applier, bool& is_last) {
+            apply(at, applier, set, is_last);
+          }};
 }
 
 void stream_reader::push(task one) {

@@ -88,7 +88,7 @@ class stream_reader final : private sequence_taker {
   /// True: a task passes its position.
   [[nodiscard]] bool take_progress(const ordered& one, const wire::Progress& said);
   void start_postponed(position_t after);
-  void queue_set(const ordered& one, const received_set& got, position_t after, ddl_order among);
+  [[nodiscard]] task task_of(const ordered& one, const received_set& got, position_t after, ddl_order among);
   [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;
   void push(task one);
 

@@ -221,7 +221,7 @@ TEST_F(Liars, WhatOnlyAMemberMaySayChangesNothing) {
   auto forged = std::make_shared<replica::view>();
   forged->history = truth.history;
   forged->number = truth.number + 1;
-  forged->protocol = 1;
+  forged->protocol = replica::own_protocols.max;
   replica::member me;
   me.name = "db9";
   me.seat.process = process_of(truth, "db1");

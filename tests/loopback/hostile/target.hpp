@@ -65,7 +65,7 @@ class HostileTest : public GroupTest {
   /// What a member called `name` would say first.
   [[nodiscard]] mesh::hello hello_of(const std::string& name, const node_files& files) const {
     mesh::hello made;
-    made.protocol_min = made.protocol_max = 1;
+    made.protocol_min = made.protocol_max = replica::own_protocols.max;
     made.group = "test";
     made.name = name;
     made.process.bytes.fill(7);

@@ -14,7 +14,7 @@ from steps import demand, step, wait
 from writer import Writer
 
 from .compare import LOGGED, binary_log_of
-from .cuts import ROWS, beside, has, put, stop, survives, whole
+from .cuts import ROWS, beside, has, put, survives, whole
 from .logs import Logs
 from .members import Database
 from .recovery import bootstrap, describe
@@ -328,60 +328,6 @@ def ddl_forced(site: Site) -> None:
     go_on_after_ddl(site, left, writers)
 
 
-def switch_on(server: Database) -> bool:
-    with contextlib.suppress(SqlError):
-        server.query(f"SET GLOBAL wsrep_provider_options='{DURABLE}'")
-        return True
-    return False
-
-
-def upgrade(site: Site) -> None:
-    first, second, third = site.servers
-    older, copies = first.provider, site.full_copies()
-    with writing(site.servers) as writers:
-        for one in site.servers:
-            with step(f"{one.name} is upgraded"):
-                stop(one)
-                one.provider = site.provider
-                one.bring_up()
-                whole(site)
-            if old := site.outdated():
-                with step(f"{DURABLE} is refused beside {names(old)}"):
-                    known = first.log_size()
-                    demand("SET fails", not switch_on(first))
-                    said = first.log_from(known)
-                    demand(f"the log names an old member: {said}", any(
-                        re.search(rf"{each.name} cannot: .*upgrade", said)
-                        for each in old))
-                    demand("it is off",
-                           first.status()["hauberk_durable"] == "OFF")
-        with step("it is switched on under load"):
-            demand("SET works", switch_on(second))
-            wait("all say ON", lambda: all(
-                one.status()["hauberk_durable"] == "ON"
-                for one in site.servers), 20)
-            for one in writers:
-                one.wait_more()
-        crash(site, site.servers)
-    with step("all have lost power, and n2 and n3 go on"):
-        writers = go_on(site, [second, third], writers)
-    demand("there was no copy", site.full_copies() == copies)
-    with step("n1 is refused with the older provider and an empty folder"):
-        first.disk.wipe()
-        first.provider = older
-        known = {one: one.log_size() for one in site.servers}
-        site.bring_back([first])
-        for one, at in known.items():
-            print(wait(f"{one.name} names the option", lambda: re.search(
-                r".*pc\.durable.*", one.log_from(at)), 30)[0])
-        demand("it has not joined", second.is_synced(2))
-    with step("it joins with the new provider and the option"):
-        first.clear_away()
-        first.provider = site.provider
-        first.options += f";{DURABLE}"
-        go_on(site, [first], writers)
-
-
 class Case(NamedTuple):
     test: Callable[[Site], None]
     shape: Shape
@@ -414,7 +360,6 @@ def all_cases() -> Iterator[tuple[str, Case]]:
     for name, has_log in (("alter", False), ("alter-log-bin", True)):
         yield name, Case(alter_majority, Shape("three", has_log, "rsync", 2))
     yield "ddl-forced", Case(ddl_forced, Shape("three", False, "rsync", 0))
-    yield "upgrade", Case(upgrade, Shape("three", False, "rsync", 2), "")
 
 
 CASES = dict(all_cases())
@@ -424,8 +369,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("provider", type=pathlib.Path)
     parser.add_argument("names", nargs="*", metavar="NAME",
                         help=f"of: {' '.join(CASES)}; default: all")
-    parser.add_argument("--older", type=pathlib.Path,
-                        help="a provider without pc.durable, for `upgrade`")
 
 
 def passes(given: argparse.Namespace, name: str) -> bool:
@@ -433,17 +376,15 @@ def passes(given: argparse.Namespace, name: str) -> bool:
     print(f"=== {name}: {shape}", flush=True)
     how = argparse.Namespace(**vars(given) | {
         "tool": (given.provider.parent / "bin/hauberk").resolve(),
-        "older": given.older if name == "upgrade" else None})
+        "older": None})
     return survives(Site(how, shape, options), test)
 
 
 def main(given: argparse.Namespace) -> int:
-    known = [name for name in CASES if given.older or name != "upgrade"]
+    known = list(CASES)
     if unknown := set(given.names).difference(known):
-        print(f"unknown, or in need of --older: {' '.join(sorted(unknown))}")
+        print(f"unknown: {' '.join(sorted(unknown))}")
         return 2
-    if not given.names and not given.older:
-        print("upgrade is left out: no --older names the other provider")
     withdraw()
     results = {name: passes(given, name) for name in given.names or known}
     print("===", *(f"{'passed' if passed else 'FAILED'}  {name}"

@@ -230,7 +230,8 @@ def differs(cluster, _):
        " succeeded only at that server does not come back with it", options="evs.inactive_timeout=PT3S")
 def unheard(cluster, _):
     first, second, third = cluster.servers
-    run(first, "CREATE TABLE s (id INT PRIMARY KEY) WITH SYSTEM VERSIONING", "CREATE USER app", "CREATE ROLE admin")
+    run(first, "CREATE TABLE s (id INT PRIMARY KEY) WITH SYSTEM VERSIONING", "CREATE USER app",
+        "CREATE ROLE admin")
     with step("n3 is dead, and still a member"):
         cluster.check_equal()
         third.kill()
@@ -265,7 +266,8 @@ def unheard(cluster, _):
         for one in (first, second):  # n3 has no rows, and is done at once
             run_alone(one, "INSERT INTO slow SELECT seq FROM seq_1_to_100")
         altering = threading.Thread(target=send, args=(
-            first, "ALTER TABLE hauberk.slow ADD h INT, ADD CHECK (id < 100 AND LENGTH(SHA2(REPEAT(id, 8000000), 512)))"))
+            first, "ALTER TABLE hauberk.slow ADD h INT,"
+            " ADD CHECK (id < 100 AND LENGTH(SHA2(REPEAT(id, 8000000), 512)))"))
         altering.start()
         wait("n3 has the column", lambda: third.query("SHOW COLUMNS FROM hauberk.slow LIKE 'h'"))
         third.kill()

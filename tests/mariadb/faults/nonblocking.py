@@ -113,6 +113,10 @@ def interrupted(answer):
     return answer.result(60) == 1317
 
 
+# The cluster commits the first all the same, and cancels the last.
+WITHIN_LOCKS = ("INSERT INTO a VALUES (100)", "ALTER TABLE a DISABLE KEYS", "TRUNCATE a")
+
+
 @fault("table-locks", "a LOCK TABLES that waits while it holds what replication needs is interrupted")
 def table_locks(cluster, _):
     first, _, third = cluster.servers
@@ -134,6 +138,16 @@ def table_locks(cluster, _):
         reader.query("LOCK TABLES hauberk.a READ")
         first.query("ALTER TABLE hauberk.a FORCE")
         wait("it does", lambda: "for a table that a client has locked" in third.log(), 60)
+    for rows, statement in enumerate(WITHIN_LOCKS, start=3):
+        with step(f"one that has its locks, and waits behind an applier, gives up: {statement}"):
+            with third.connect(database="hauberk") as locker, contextlib.suppress(SqlError):
+                locker.query("LOCK TABLES a WRITE")
+                first.query(f"INSERT INTO hauberk.a VALUES ({10 + rows})")
+                locker.query(statement)
+                demand("it gets an error", False)
+            for one in cluster.servers:
+                one.query("DO 0", sync=True)
+                demand(f"{one.name} has {rows}", one.value("SELECT COUNT(*) FROM hauberk.a") == str(rows))
     for value in ("yes", "no"):
         with step(f"it waits to read the table of an ALTER, with repl.nonblocking_ddl={value}"):
             for one in cluster.servers:

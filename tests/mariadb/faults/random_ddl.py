@@ -1,4 +1,5 @@
-# Random statements at three servers, beside streamed transactions and restarts. After each one the servers are compared.
+# Random statements at three servers, beside streamed transactions and restarts.
+# After each one the servers are compared.
 import collections
 import contextlib
 import random
@@ -13,8 +14,14 @@ from steps import Failed, demand, step, wait
 OUTVOTED = "Inconsistency detected"
 OURS = "IN ('d0', 'd1')"
 STATE_QUERIES = (
-    f"SELECT trigger_schema, trigger_name, event_object_table, definer FROM information_schema.triggers WHERE trigger_schema {OURS}",
-    f"SELECT db, name, type, body, definer, security_type, sql_data_access, sql_mode FROM mysql.proc WHERE db {OURS}",
+    (
+        "SELECT trigger_schema, trigger_name, event_object_table, definer FROM information_schema.triggers"
+        f" WHERE trigger_schema {OURS}"
+    ),
+    (
+        "SELECT db, name, type, body, definer, security_type, sql_data_access, sql_mode FROM mysql.proc"
+        f" WHERE db {OURS}"
+    ),
     "SELECT db, name, definer, execute_at, starts, time_zone FROM mysql.event",
     "SELECT user, host, JSON_REMOVE(priv, '$.password_last_changed') FROM mysql.global_priv",
     "SELECT * FROM mysql.db",
@@ -34,7 +41,9 @@ def state_of(server, client):
     # A DROP DATABASE that fails removes this file, and leaves its content in the server's cache.
     schema |= {(path.parent.name, path.read_text()) for path in server.folder.glob("data/d[01]/db.opt")}
     for database, table, kind in client.query(
-            f"SELECT table_schema, table_name, table_type FROM information_schema.tables WHERE table_schema {OURS}"):
+        "SELECT table_schema, table_name, table_type FROM information_schema.tables WHERE table_schema"
+        f" {OURS}"
+    ):
         with contextlib.suppress(SqlError):  # a view may have lost its table
             schema.add((database, table, client.query(f"SHOW CREATE TABLE {database}.{table}")[0][1]))
         if kind not in ("VIEW", "SEQUENCE"):
@@ -63,11 +72,18 @@ class Trial:
         def work():
             end()
             server.restart()
-            wait(f"{server.name} is back", lambda: server.is_synced() or server.log().count(OUTVOTED) > count, 120)
-            if not server.is_synced() and self.has_met_foreign_key:  # it had not opened the child, as the manual says
+            wait(
+                f"{server.name} is back",
+                lambda: server.is_synced() or server.log().count(OUTVOTED) > count,
+                120,
+            )
+            if (
+                not server.is_synced() and self.has_met_foreign_key
+            ):  # it had not opened the child, as the manual says
                 server.kill()
                 server.restart()
             server.wait_synced(patience=120)
+
         self.finish_restart()
         count, self.has_met_foreign_key = server.log().count(OUTVOTED), False
         self.away, self.restarter = server, threading.Thread(target=work)
@@ -94,12 +110,18 @@ class Trial:
                     stream.query(statement)
                 self.stream = stream
             else:
-                self.chance.choice(self.present()).query(f"SET STATEMENT innodb_lock_wait_timeout = 1 FOR {insert}")
+                self.chance.choice(self.present()).query(
+                    f"SET STATEMENT innodb_lock_wait_timeout = 1 FOR {insert}"
+                )
 
     def run(self, origin, account, statement):
         """Its error, or None."""
         with origin.connect(user=account) as client:
-            for preparation in ("SET wsrep_sync_wait = 15, lock_wait_timeout = 1", "USE d0", *statement.before):
+            for preparation in (
+                "SET wsrep_sync_wait = 15, lock_wait_timeout = 1",
+                "USE d0",
+                *statement.before,
+            ):
                 with contextlib.suppress(SqlError):
                     client.query(preparation)
             try:
@@ -120,7 +142,11 @@ class Trial:
         return found
 
     def take_step(self):
-        origin, account, statement = self.chance.choice(self.present()), self.chance.choice(ACCOUNTS), self.statements.next()
+        origin, account, statement = (
+            self.chance.choice(self.present()),
+            self.chance.choice(ACCOUNTS),
+            self.statements.next(),
+        )
         what = f"{account} at {origin.name}: {'; '.join([*statement.before, statement.text])}"
         present = self.present()
         try:
@@ -134,13 +160,18 @@ class Trial:
         states = self.states()
         left = [server for server in present if server not in states]
         may_end_stream = self.stream is not None and error is not None and error.code == 1969
-        demand(f"{[server.name for server in left]} have not left after {what}; {error}",
-               not left or (len(left) == 1 and (statement.is_large_key or may_end_stream)))
+        demand(
+            f"{[server.name for server in left]} have not left after {what}; {error}",
+            not left or (len(left) == 1 and (statement.is_large_key or may_end_stream)),
+        )
         (schema, rows), *others = states.values()
         for other_schema, other_rows in others:
             if (schema, rows) != (other_schema, other_rows):
                 print(*self.told, sep="\n")
-                raise Failed(f"the servers differ after {what}; {error}: {(schema ^ other_schema) | (rows ^ other_rows)}")
+                raise Failed(
+                    f"the servers differ after {what}; {error}:"
+                    f" {(schema ^ other_schema) | (rows ^ other_rows)}"
+                )
         if error and origin in left:
             demand(f"{what} has no effect after {error}", schema == self.schema)
         self.schema = schema
@@ -151,8 +182,14 @@ class Trial:
             self.finish_restart()
 
 
-@fault("random-ddl", "random DDL and account statements: the majority stays, Synced servers are equal, and what is refused"
-       " has no effect; --count statements", config="log_bin=binlog\nlog_slave_updates=1")
+@fault(
+    "random-ddl",
+    (
+        "random DDL and account statements: the majority stays, Synced servers are equal, and what is refused"
+        " has no effect; --count statements"
+    ),
+    config="log_bin=binlog\nlog_slave_updates=1",
+)
 def random_ddl(cluster, given):
     first, _, third = cluster.servers
     for statement in SETUP:
@@ -165,7 +202,9 @@ def random_ddl(cluster, given):
             if number % 50 == 1:
                 trial.finish_restart()
                 third.query("SET GLOBAL innodb_default_row_format = compact")
-                trial.chance.choice(cluster.servers).query("SET GLOBAL log_bin_trust_function_creators = RAND() < 0.5")
+                trial.chance.choice(cluster.servers).query(
+                    "SET GLOBAL log_bin_trust_function_creators = RAND() < 0.5"
+                )
             if number % 100 == 60:
                 server = trial.chance.choice(cluster.servers[1:])
                 trial.restart(server, trial.chance.choice((server.stop, server.kill)))
@@ -177,4 +216,7 @@ def random_ddl(cluster, given):
     with step("no acknowledged row is lost, and the rows that only n1 has are there"):
         rows.check(cluster.running())
         demand("both", first.value("SELECT COUNT(*) FROM local.pages") == "2")
-        demand("some statements succeed, and some fail", min(trial.counts["errors"], trial.counts["successes"]) > 20)
+        demand(
+            "some statements succeed, and some fail",
+            min(trial.counts["errors"], trial.counts["successes"]) > 20,
+        )

@@ -20,7 +20,10 @@ OBJECTS = (
     "CREATE TABLE shop.t (id INT AUTO_INCREMENT PRIMARY KEY, n INT, name VARCHAR(9))",
     "INSERT INTO shop.t SELECT seq, seq, 'a' FROM shop.seq_1_to_1000",
     "CREATE TABLE shop.T (id INT PRIMARY KEY REFERENCES shop.t (id))",
-    "CREATE TABLE shop.`a`` 'b'.{c}` (`k``` TEXT, f FLOAT, g POINT, b BIT(3), u UUID, j JSON, v INT AS (f + 1), PRIMARY KEY (`k```(9)))",
+    (
+        "CREATE TABLE shop.`a`` 'b'.{c}` (`k``` TEXT, f FLOAT, g POINT, b BIT(3), u UUID, j JSON, v INT AS (f"
+        " + 1), PRIMARY KEY (`k```(9)))"
+    ),
     "INSERT INTO shop.`a`` 'b'.{c}` (`k```, f, g, b, u) VALUES ('k', 1.0000001, POINT(1, 2), 5, UUID())",
     "CREATE TABLE shop.keyless (at TIMESTAMP DEFAULT NOW(), CHECK (at > '2001-01-01'))",
     "CREATE TABLE shop.parted (a INT, b INT, PRIMARY KEY (a DESC, b)) PARTITION BY HASH (a) PARTITIONS 2",
@@ -41,7 +44,9 @@ OBJECTS = (
 )
 # What runs at n2 alone, and what doctor says of it.
 LOCAL_CHANGES = {
-    "ALTER TABLE shop.t MODIFY name VARCHAR(9) COLLATE utf8mb4_bin": "shop.t at n2 differs from n1, n3 in: column name, definition",
+    "ALTER TABLE shop.t MODIFY name VARCHAR(9) COLLATE utf8mb4_bin": (
+        "shop.t at n2 differs from n1, n3 in: column name, definition"
+    ),
     "ALTER DATABASE shop COLLATE utf8mb4_bin": "database shop at n2 differs from n1, n3 in: options",
     "DROP TABLE shop.T": "shop.T exists at n1, n3, and not at n2",
     "DROP TRIGGER shop.stamp": "shop.keyless at n2 differs from n1, n3 in: trigger stamp",
@@ -49,8 +54,9 @@ LOCAL_CHANGES = {
     "ALTER FUNCTION shop.f SQL SECURITY INVOKER": "function shop.f at n2 differs from n1, n3 in: definition",
     "INSERT INTO shop.parted VALUES (1, 1)": "shop.parted at n2 differs from n1, n3 in: rows",
     "ALTER USER app IDENTIFIED BY 'other'": "account 'app'@'%' at n2 differs from n1, n3 in: login",
-    "INSERT INTO mysql.db (host, db, user) VALUES ('', 'shop', 'reader')":
-        "account 'reader'@'' at n2 differs from n1, n3 in: privileges on shop",
+    "INSERT INTO mysql.db (host, db, user) VALUES ('', 'shop', 'reader')": (
+        "account 'reader'@'' at n2 differs from n1, n3 in: privileges on shop"
+    ),
 }
 
 
@@ -60,7 +66,9 @@ def doctor_command(cluster, *arguments):
 
 def compare(cluster, *arguments):
     """The differences, whether doctor has found all servers equal, and its whole output."""
-    output = subprocess.run(doctor_command(cluster, *arguments), capture_output=True, text=True, timeout=120).stdout
+    output = subprocess.run(
+        doctor_command(cluster, *arguments), capture_output=True, text=True, timeout=120
+    ).stdout
     findings = [line for line in map(json.loads, output.splitlines()) if line.get("check") == "data"]
     differences = {line["got"] for line in findings if line["grade"] != "good" and not line["change"]}
     return differences, any(line["got"].startswith("n1, n2, n3 have the same") for line in findings), output
@@ -79,7 +87,12 @@ def demand_differences(cluster, expected, *arguments):
 
 def run_locally(server, *statements):
     with server.connect() as client:
-        for statement in ("SET wsrep_sync_wait = 1", "SELECT 1", "SET sql_log_bin = 0, wsrep_on = OFF", *statements):
+        for statement in (
+            "SET wsrep_sync_wait = 1",
+            "SELECT 1",
+            "SET sql_log_bin = 0, wsrep_on = OFF",
+            *statements,
+        ):
             client.query(statement)
 
 
@@ -109,8 +122,10 @@ def repeated(server, *statements):
 def long_scan(cluster):
     """Doctor reads shop.wide, whose many columns take long to hash."""
     first = cluster.servers[0]
-    is_scanning = ("SELECT COUNT(*) FROM information_schema.metadata_lock_info"
-                   " WHERE table_name = 'wide' AND lock_mode = 'MDL_SHARED_READ'")
+    is_scanning = (
+        "SELECT COUNT(*) FROM information_schema.metadata_lock_info"
+        " WHERE table_name = 'wide' AND lock_mode = 'MDL_SHARED_READ'"
+    )
     with subprocess.Popen(doctor_command(cluster, "--rows"), stdout=subprocess.DEVNULL) as doctor:
         try:
             wait("the scan runs", lambda: int(first.value(is_scanning)), 30, 0.02)
@@ -119,8 +134,11 @@ def long_scan(cluster):
             doctor.kill()
 
 
-@fault("compare", "doctor finds equal servers equal under load, names what differs and where, and holds up no DDL",
-       config=f"{SETUP_MODE}\nplugin-load-add=metadata_lock_info\ncharacter-set-server=utf8mb4")
+@fault(
+    "compare",
+    "doctor finds equal servers equal under load, names what differs and where, and holds up no DDL",
+    config=f"{SETUP_MODE}\nplugin-load-add=metadata_lock_info\ncharacter-set-server=utf8mb4",
+)
 def compare_servers(cluster, _):
     first, second, third = cluster.servers
     for statement in OBJECTS:
@@ -128,19 +146,31 @@ def compare_servers(cluster, _):
     with step("counters and sequences are no difference"):
         run_locally(third, "ALTER TABLE shop.t AUTO_INCREMENT = 5000", "DO NEXTVAL(shop.numbers)")
         demand_equal(cluster)
-    with step("nor are writes in flight"), writer.Writer(first), writer.Writer(second), \
-            repeated(third, "UPDATE shop.t SET n = n + 1 WHERE id = 1"):
+    with step("nor are writes in flight"), writer.Writer(first), writer.Writer(second), repeated(
+        third, "UPDATE shop.t SET n = n + 1 WHERE id = 1"
+    ):
         for arguments in [(), ("--rows",)] * 5:
             demand_equal(cluster, *arguments)
-    with step("nor is DDL in flight"), repeated(second, "CREATE TABLE shop.brief (id INT PRIMARY KEY)", "CREATE USER brief",
-                                                "DROP TABLE shop.brief", "DROP USER brief"):
+    with step("nor is DDL in flight"), repeated(
+        second,
+        "CREATE TABLE shop.brief (id INT PRIMARY KEY)",
+        "CREATE USER brief",
+        "DROP TABLE shop.brief",
+        "DROP USER brief",
+    ):
         for _ in range(5):
             differences, are_equal, output = compare(cluster, "--rows")
-            demand(f"none is reported:\n{output}", not differences and (are_equal or "DDL ran meanwhile" in output))
+            demand(
+                f"none is reported:\n{output}",
+                not differences and (are_equal or "DDL ran meanwhile" in output),
+            )
     with step("a paused server is named, and the others are compared"), third.connect() as locker:
         locker.query("FLUSH TABLES WITH READ LOCK")
         output = compare(cluster)[2]
-        demand(f"so it says:\n{output}", "data of n3 were not compared" in output and "n1, n2 have the same" in output)
+        demand(
+            f"so it says:\n{output}",
+            "data of n3 were not compared" in output and "n1, n2 have the same" in output,
+        )
     cluster.wait_synced()
     with step("a scan ends with doctor, and for DDL"):
         columns = ", ".join(f"c{number} INT DEFAULT 1" for number in range(400))
@@ -159,7 +189,9 @@ def compare_servers(cluster, _):
     with step("a row in the middle, and rows of MyISAM, need --rows"):
         run_locally(third, "UPDATE shop.t SET n = 0 WHERE id = 500", "INSERT INTO shop.plain VALUES (1)")
         demand_equal(cluster)
-        demand_differences(cluster, [f"shop.{name} at n3 differs from n1, n2 in: rows" for name in ("t", "plain")], "--rows")
+        demand_differences(
+            cluster, [f"shop.{name} at n3 differs from n1, n2 in: rows" for name in ("t", "plain")], "--rows"
+        )
     with step("definitions and accounts are named, and no password hash is"):
         run_locally(second, *LOCAL_CHANGES)
         output = demand_differences(cluster, LOCAL_CHANGES.values())
@@ -173,26 +205,45 @@ def manual_blocks(section):
 
 def run_shell(server, command):
     command = re.sub(r"^(mariadb\S*)", rf"\1 --no-defaults -uroot -S {server.folder}/sock", command)
-    return subprocess.run(command, shell=True, cwd=server.cluster.folder, capture_output=True, text=True, timeout=120)
+    return subprocess.run(
+        command, shell=True, cwd=server.cluster.folder, capture_output=True, text=True, timeout=120
+    )
 
 
-@fault("restore", "a dump and a single table are restored by the manual; a dump of mysql is refused, and doctor names an"
-       " imported tablespace")
+@fault(
+    "restore",
+    (
+        "a dump and a single table are restored by the manual; a dump of mysql is refused, and doctor names"
+        " an imported tablespace"
+    ),
+)
 def restore(cluster, _):
     first = cluster.servers[0]
-    for statement in OBJECTS[:3] + ("CREATE USER app IDENTIFIED BY 'secret'", "GRANT SELECT ON shop.* TO app"):
+    for statement in OBJECTS[:3] + (
+        "CREATE USER app IDENTIFIED BY 'secret'",
+        "GRANT SELECT ON shop.* TO app",
+    ):
         first.query(statement)
-    first.query(f"DROP USER IF EXISTS root@'{socket.gethostname()}'")  # with skip-name-resolve it cannot be dumped
+    first.query(
+        f"DROP USER IF EXISTS root@'{socket.gethostname()}'"
+    )  # with skip-name-resolve it cannot be dumped
     with step("a dump with the system tables is refused, and all keep their accounts"):
         for options in ("", "--add-drop-database"):
-            demand("it is made", run_shell(first, f"mariadb-dump --all-databases {options} >all.sql").returncode == 0)
+            demand(
+                "it is made",
+                run_shell(first, f"mariadb-dump --all-databases {options} >all.sql").returncode == 0,
+            )
             errors = run_shell(first, "mariadb <all.sql").stderr
-            demand(f"the error says what to do: {errors}", "ERROR 1180" in errors and "Restore a dump" in errors)
+            demand(
+                f"the error says what to do: {errors}", "ERROR 1180" in errors and "Restore a dump" in errors
+            )
             demand_equal(cluster)
         first.query("CREATE TABLE mysql.own (id INT PRIMARY KEY)")
         first.query("DROP TABLE mysql.own")
     with step("the manual's dump restores rows and accounts at all servers"):
-        for command, afterwards in zip(manual_blocks("Restore a dump"), (("DROP USER app", "DROP DATABASE shop"), ())):
+        for command, afterwards in zip(
+            manual_blocks("Restore a dump"), (("DROP USER app", "DROP DATABASE shop"), ())
+        ):
             done = run_shell(first, command)
             demand(f"{command} succeeds: {done.stderr}", done.returncode == 0)
             for statement in afterwards:
@@ -214,7 +265,10 @@ def restore(cluster, _):
     with step("doctor names a discarded and an imported tablespace, without --rows"):
         first.query("ALTER TABLE shop.t DISCARD TABLESPACE")
         differences = compare(cluster)[0]
-        demand(f"not {differences}", len(differences) == 1 and min(differences).startswith("shop.t cannot be read at n1"))
+        demand(
+            f"not {differences}",
+            len(differences) == 1 and min(differences).startswith("shop.t cannot be read at n1"),
+        )
         put_back("t")
         first.query("ALTER TABLE shop.t IMPORT TABLESPACE")
         demand_differences(cluster, ["shop.t at n1 differs from n2, n3 in: rows"])
@@ -225,4 +279,6 @@ def restore(cluster, _):
             done = run_shell(first, f"mariadb shop -e '{block}'")
             demand(f"{block} succeeds: {done.stderr}", done.returncode == 0)
         demand_equal(cluster, "--rows")
-        demand("n3 has the rows", int(cluster.servers[2].value("SELECT COUNT(*) FROM shop.t", sync=True)) == 1000)
+        demand(
+            "n3 has the rows", int(cluster.servers[2].value("SELECT COUNT(*) FROM shop.t", sync=True)) == 1000
+        )

@@ -288,7 +288,6 @@ constexpr scenario all[] = {
     {"fence_under_handover", fence_under_handover, plain<5>},
     {"leadership_is_transferred", leadership_is_transferred, three_or_five},
     {"transfers_meet_faults", transfers_meet_faults, three_or_five},
-    {"transfer_beside_an_older_member", transfer_beside_an_older_member, plain<3>},
     {"read_lease_holder_freezes", read_lease_holder_freezes, three_or_five},
     {"read_lease_outlives_its_leader", read_lease_outlives_its_leader, plain<5>},
     {"read_lease_meets_a_handover", read_lease_meets_a_handover, three_or_five},
@@ -359,7 +358,6 @@ constexpr scenario all[] = {
     {"removed_sender_is_not_denied_early", removed_sender_is_not_denied_early, plain<3>},
     {"sender_that_holds_its_removal_is_not_denied_early", sender_that_holds_its_removal_is_not_denied_early,
      plain<4>},
-    {"older_release_waits_for_the_padding", older_release_waits_for_the_padding, plain<4>},
     {"followers_acknowledge_once", followers_acknowledge_once, plain<3>},
 };
 

@@ -9,7 +9,6 @@ namespace {
 
 void start_arbitrator(stage& s, machine_index which, std::uint8_t weight) {
   start_mode how;
-  how.protocol_max = s.protocol();
   how.is_arbitrator = true;
   how.weight = weight;
   s.at(which).start(how);
@@ -213,8 +212,7 @@ void arbitrator_outweighs_the_data(stage& s) {
 // A's broadcasts are committed in memory, and so is a view without A. It hears of that, and ends. Then the
 // others lose both.
 void removed_before_it_is_stored(stage& s) {
-  const std::uint32_t protocol = replica::write_ahead_protocol - (s.chance().percent(50) ? 1 : 0);
-  const machine_list all = form_durable(s, protocol), others{all[1], all[2]};
+  const machine_list all = form_durable(s), others{all[1], all[2]};
   for (const machine_index i : others) s.at(i).hang_history();
   s.broadcast_some(all[0], 5);
   s.wait(50ms);
@@ -294,7 +292,7 @@ void last_with_data_leaves_a_heavy_arbitrator(stage& s) {
 // for its message. It has to for that of a follower, which counts by itself.
 void fence_passes_the_leaders_unstored_messages(stage& s) {
   // Only there the leader always hears of a commit before it hears of a sync (AHEAD 8).
-  machine_list others = form_durable(s, replica::write_ahead_protocol - 1);
+  machine_list others = form_durable(s);
   const machine_index leader = s.leader();
   std::erase(others, leader);
   s.wait_below(s.suspect());

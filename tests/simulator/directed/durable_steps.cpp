@@ -12,7 +12,6 @@ void configure_durable(stage& s) {
     s.at(i).perfect_history_file();  // no ring wraps, so nobody needs a copy
   }
   s.group().set_disks({2ms, 0});
-  s.speak(replica::write_ahead_protocol);
 }
 
 void await_keepers(stage& s, std::size_t count) {
@@ -21,9 +20,8 @@ void await_keepers(stage& s, std::size_t count) {
   });
 }
 
-machine_list form_durable(stage& s, std::uint32_t protocol) {
+machine_list form_durable(stage& s) {
   configure_durable(s);
-  s.speak(protocol);
   s.form(s.count());
   await_keepers(s, s.count());
   s.broadcast_some(0, 5);

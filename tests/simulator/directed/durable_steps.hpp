@@ -13,7 +13,7 @@ using machine_list = std::vector<machine_index>;
 void configure_durable(stage& s);
 void await_keepers(stage& s, std::size_t count);
 /// Returns the machines, in an order that the seed draws.
-machine_list form_durable(stage& s, std::uint32_t protocol = replica::write_ahead_protocol);
+machine_list form_durable(stage& s);
 void cut_power(stage& s, const machine_list& all);
 void bring_back(stage& s, const machine_list& all);
 void demand_primary(stage& s, const machine_list& all);

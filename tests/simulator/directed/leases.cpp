@@ -33,18 +33,9 @@ void come_back_slow(stage& s) {
   }
 }
 
-void start_speaking(stage& s, machine_index which, std::uint32_t protocol, bool is_first = false) {
-  start_mode how;
-  how.is_bootstrap = is_first;
-  how.recovered = s.at(which).durable();
-  how.protocol_max = protocol;
-  s.at(which).start(how);
-}
-
-/// The last member speaks that protocol, and the others know transfers.
-void form_with(stage& s, std::uint32_t protocol) {
-  for (machine_index i = 0; i < s.count(); ++i)
-    start_speaking(s, i, i + 1 == s.count() ? protocol : replica::lead_change::protocol, i == 0);
+void form_at_once(stage& s) {
+  s.bootstrap(0);
+  for (machine_index i = 1; i < s.count(); ++i) s.start(i);
   for (machine_index i = 0; i < s.count(); ++i)
     s.expect([&] { return s.weight(i, 0) == 1 && s.status(i).primary; });
   s.wait(s.suspect() / 2);
@@ -61,7 +52,7 @@ void ask_to_lead(stage& s, machine_index by, machine_index heir) {
 
 // The old leader is then the only sender for longer than a busy one usually needs to take over.
 void leadership_is_transferred(stage& s) {
-  form_with(s, replica::lead_change::protocol);
+  form_at_once(s);
   s.expect([&] { return s.leads(0); });
   const auto heir = static_cast<machine_index>(1 + s.chance().below(s.count() - 1));
   const machine_index by = shuffled(s).front();
@@ -81,7 +72,7 @@ void leadership_is_transferred(stage& s) {
 
 // Several members ask at once, while links stall and one member dies. Each request gets an answer.
 void transfers_meet_faults(stage& s) {
-  form_with(s, replica::lead_change::protocol);
+  form_at_once(s);
   s.arrive();
   const std::uint64_t dies_in = s.chance().below(12);
   for (std::uint64_t round = 0; round < 8; ++round) {
@@ -104,16 +95,6 @@ void transfers_meet_faults(stage& s) {
   for (machine_index i = 0; i < s.count(); ++i)
     s.demand([&] { return !s.at(i).is_running() || s.at(i).who()->changes.empty(); },
              "a transfer is answered");
-}
-
-void transfer_beside_an_older_member(stage& s) {
-  form_with(s, replica::lead_change::protocol - 1);
-  s.expect([&] { return s.leads(0); });
-  s.arrive();
-  ask_to_lead(s, 1, 1);
-  s.wait(s.suspect());
-  s.demand([&] { return s.leads(0) && s.at(1).who()->changes.empty(); }, "the transfer is refused", 1ms);
-  s.settle();
 }
 
 // A is in the old view, X and Y are with it, but know the next one, where Z outweighs them all; L, M and Z

@@ -16,7 +16,6 @@ machine_index form_with_holder(stage& s) {
   for (machine_index i = 0; i < s.count(); ++i) {
     start_mode how;
     how.is_bootstrap = i == 0;
-    how.protocol_max = replica::lease_request::protocol;
     how.read_lease = i == holder ? replica::lease_policy::on : replica::lease_policy::off;
     s.at(i).start(how);
   }

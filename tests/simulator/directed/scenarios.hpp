@@ -180,7 +180,6 @@ void return_meets_removal(stage& s);
 void fence_under_handover(stage& s);
 void leadership_is_transferred(stage& s);
 void transfers_meet_faults(stage& s);
-void transfer_beside_an_older_member(stage& s);
 void read_lease_holder_freezes(stage& s);
 void read_lease_outlives_its_leader(stage& s);
 void read_lease_meets_a_handover(stage& s);
@@ -229,7 +228,6 @@ void tail_outranks_a_part_of_the_padding(stage& s);
 void joiner_stops_within_the_padding(stage& s);
 void removed_sender_is_not_denied_early(stage& s);
 void sender_that_holds_its_removal_is_not_denied_early(stage& s);
-void older_release_waits_for_the_padding(stage& s);
 void followers_acknowledge_once(stage& s);
 
 // segments.cpp

@@ -29,14 +29,12 @@ stage::stage(std::uint64_t seed, const cast& who, const world::listener& trace)
 
 void stage::bootstrap(machine_index which) {
   start_mode how;
-  how.protocol_max = protocol_;
   how.is_bootstrap = true;
   at(which).start(how);
 }
 
 void stage::start(machine_index which, std::uint8_t weight, bool with_file) {
   start_mode how;
-  how.protocol_max = protocol_;
   how.has_state_file = with_file;
   how.weight = weight;
   how.recovered = at(which).durable();
@@ -45,7 +43,6 @@ void stage::start(machine_index which, std::uint8_t weight, bool with_file) {
 
 void stage::restart(machine_index which, const recovered_position& recovered) {
   start_mode how;
-  how.protocol_max = protocol_;
   how.recovered = recovered;
   at(which).start(how);
 }

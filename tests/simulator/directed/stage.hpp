@@ -34,9 +34,6 @@ class stage {
   void note(const std::string& words) { group_.time().say("", "-- " + words); }
 
   // What is done.
-  /// Processes that are started from now on speak up to that version of the protocol.
-  void speak(std::uint32_t protocol) { protocol_ = protocol; }
-  [[nodiscard]] std::uint32_t protocol() const { return protocol_; }
   void bootstrap(machine_index which);
   void start(machine_index which, std::uint8_t weight = 1, bool with_file = true);
   /// With its state file, and an application that has kept this.
@@ -91,7 +88,6 @@ class stage {
 
   base::random chance_;
   simulation group_;
-  std::uint32_t protocol_ = 1;
   bool has_arrived_ = false;
 };
 

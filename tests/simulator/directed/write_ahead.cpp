@@ -142,26 +142,6 @@ void sender_that_holds_its_removal_is_not_denied_early(stage& s) {
   lose_power_once_seat_ends(s, after.deposed, seat);
 }
 
-// It would deliver a part of the padding, and could not compare its file with a founder's.
-void older_release_waits_for_the_padding(stage& s) {
-  configure_durable(s);
-  s.form(3);
-  await_keepers(s, 3);
-  const machine_index deposed = s.leader(), joiner = 3;
-  machine_list others{0, 1, 2};
-  std::erase(others, deposed);
-  const position_t committed = s.status(deposed).committed;
-  for (const machine_index i : others) s.at(i).stall_history(s.suspect() * 4);
-  s.crash(deposed);
-  await_padding(s, {deposed, others, committed});
-  s.speak(replica::write_ahead_protocol - 1);
-  s.start(joiner);
-  s.arrive();
-  s.demand([&] { return s.weight_in_log(joiner, others[0]) >= 0; }, "it is admitted");
-  s.demand([&] { return s.status(others[0]).released > committed; }, "the padding is stored by then", 0s);
-  s.settle();
-}
-
 // The leader hears of the commit together with a sync, unless a beat comes first. Frozen disks still commit.
 void followers_acknowledge_once(stage& s) {
   machine_list others = form_durable(s);

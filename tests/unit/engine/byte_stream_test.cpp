@@ -33,7 +33,7 @@ class ByteStream : public testing::Test {
 
 TEST_F(ByteStream, WhatCameIsReadBeforeTheEndIsTold) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, data(20));
   one.handle(link, data(3, true));
   one.handle_end(error(errc::closed, "gone"), true);
@@ -45,7 +45,7 @@ TEST_F(ByteStream, WhatCameIsReadBeforeTheEndIsTold) {
 
 TEST_F(ByteStream, WhoWasOnlyLateHasNotFailed) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   std::array<std::byte, 16> into{};
   EXPECT_EQ(one.read(into, 0ms).error().code, errc::timed_out);
   EXPECT_TRUE(one.has_failed());
@@ -56,7 +56,7 @@ TEST_F(ByteStream, WhoWasOnlyLateHasNotFailed) {
 
 TEST_F(ByteStream, ShortOfItsEndIsAnError) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, data(20));
   one.handle_end(error(errc::ok, "all was read"), true);
   EXPECT_THAT(words_of(one), HasSubstr("the stream 'copy' with db2 has ended: all was read"));
@@ -70,7 +70,7 @@ TEST_F(ByteStream, CallsWhoeverNeedsNotWaitAnyMore) {
   one.call_when(wait::read, [&] { called += 'r'; });
   one.call_when(wait::write, [&] { called += 'w'; });
   one.call_when(wait::finish, [&] { called += 'f'; });
-  one.handle_up(true);
+  one.handle_up();
   const std::vector<std::byte> bytes(200);
   EXPECT_EQ(one.write_some(bytes).value(), 0U);
   EXPECT_EQ(called, "");
@@ -87,7 +87,7 @@ TEST_F(ByteStream, CallsWhoeverNeedsNotWaitAnyMore) {
 
 TEST_F(ByteStream, NobodySendsMoreThanThereIsRoomFor) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   for (int i = 0; i < 2; ++i) one.handle(link, data(1024 * 1024));
   one.handle(link, data(1));
   EXPECT_THAT(words_of(one), HasSubstr("2097153 bytes came, there was room for 2097152"));
@@ -96,7 +96,7 @@ TEST_F(ByteStream, NobodySendsMoreThanThereIsRoomFor) {
 TEST_F(ByteStream, HasMoreRoomOnALongLineUpToABound) {
   for (const auto& [round_trip, room] : {std::pair{1ms, 2097152U}, {80ms, 10000000U}, {9000ms, 16777216U}}) {
     auto one = make(true);
-    one.handle_up(true, round_trip);
+    one.handle_up(round_trip);
     one.handle(link, data(room + 1));
     EXPECT_THAT(words_of(one), HasSubstr("there was room for " + std::to_string(room)));
   }
@@ -104,14 +104,14 @@ TEST_F(ByteStream, HasMoreRoomOnALongLineUpToABound) {
 
 TEST_F(ByteStream, NothingComesBeforeTheApplicationTakesIt) {
   auto one = make(false);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, data(1));
   EXPECT_THAT(words_of(one), HasSubstr("1 bytes came, there was room for 0"));
 }
 
 TEST_F(ByteStream, NothingFollowsTheEnd) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, data(1, true));
   one.handle(link, data(0));
   std::array<std::byte, 16> into{};
@@ -121,21 +121,21 @@ TEST_F(ByteStream, NothingFollowsTheEnd) {
 
 TEST_F(ByteStream, AllIsReadOnlyAfterTheEndWasSent) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, mesh::stream_room{100, true});
   EXPECT_THAT(words_of(one), HasSubstr("there was no end yet"));
 }
 
 TEST_F(ByteStream, FramesOfTheGroupHaveNoPlaceOnIt) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, mesh::peers{});
   EXPECT_THAT(words_of(one), HasSubstr("a stream carries nothing of the group"));
 }
 
 TEST_F(ByteStream, WhoPromisesRoomAndTakesNothingGetsABoundedQueue) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, mesh::stream_room{UINT64_MAX, false});
   const std::vector<std::byte> much(64 * 1024);
   std::size_t written = 0;
@@ -146,7 +146,7 @@ TEST_F(ByteStream, WhoPromisesRoomAndTakesNothingGetsABoundedQueue) {
 
 TEST_F(ByteStream, WhatTheSocketTookMakesRoom) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, mesh::stream_room{UINT64_MAX, false});
   const std::vector<std::byte> much(64 * 1024);
   for (int i = 0; i < 100; ++i) {
@@ -157,7 +157,7 @@ TEST_F(ByteStream, WhatTheSocketTookMakesRoom) {
 
 TEST_F(ByteStream, AWordThatAllWasReadFinishesIt) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   EXPECT_EQ(one.finish(0ms).error().code, errc::timed_out);
   one.handle_end(error(errc::ok, "the application has read all"), true);
   EXPECT_TRUE(one.finish(0ms));
@@ -169,14 +169,14 @@ TEST_F(ByteStream, AWordThatAllWasReadFinishesIt) {
 
 TEST_F(ByteStream, WaitsForAnotherConnectionOnceItIsUsed) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   const error cut(errc::closed, "cut");
   one.handle(link, mesh::stream_room{150, false});
   EXPECT_TRUE(one.handle_break(link, cut));
   const std::vector<std::byte> bytes(20);
   EXPECT_EQ(one.write_some(bytes).value(), 0U) << "nobody knows yet what has come";
   EXPECT_EQ(one.go_on(8), link);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, data(1));  // late, from the one before
   one.handle(8, mesh::stream_room{.upto = 150, .goes_on = true});
   EXPECT_EQ(one.write_some(bytes).value(), 20U);
@@ -186,17 +186,9 @@ TEST_F(ByteStream, WaitsForAnotherConnectionOnceItIsUsed) {
   EXPECT_THAT(words_of(one), HasSubstr("more has come than was sent"));
 }
 
-TEST_F(ByteStream, EndsWithItsConnectionWhereTheOtherSideCannotGoOn) {
-  auto one = make(true);
-  one.handle_up(false);
-  one.handle(link, mesh::stream_room{150, false});
-  EXPECT_FALSE(one.handle_break(link, error(errc::closed, "cut")));
-  EXPECT_THAT(words_of(one), HasSubstr("has ended: cut"));
-}
-
 TEST_F(ByteStream, KeepsNoMoreForAReaderThatNeverSaysWhatHasCome) {
   auto one = make(true);
-  one.handle_up(true);
+  one.handle_up();
   one.handle(link, mesh::stream_room{1U << 30U, false});
   const std::vector<std::byte> bytes(64 * 1024);
   for (int i = 0; i < 100; ++i) {

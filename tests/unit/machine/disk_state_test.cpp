@@ -89,12 +89,10 @@ TEST_F(kept_records, format_1_stays) {
             "00000200000000000000343249c07d9600000000");
 }
 
-TEST_F(kept_records, a_snapshot_needs_format_2_only_for_a_time_without_results) {
-  EXPECT_EQ(books.head_of_snapshot().annex, "");
+TEST_F(kept_records, a_snapshot_has_the_time_and_the_results) {
   books.time.take({note::kind::lone_clock, "a", 1000});
   for (const bool has_results : {false, true}) {
     if (has_results) commit_three();
-    EXPECT_EQ(books.head_of_snapshot().annex.empty(), has_results);
     bookkeeping read;
     read.restore(books.head_of_snapshot());
     EXPECT_TRUE(read.time == books.time && read.results == books.results);

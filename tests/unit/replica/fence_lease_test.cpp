@@ -102,7 +102,7 @@ TEST_F(FenceLease, ALeaderThatOffersItsPlaceHasNone) {
 
 class LostOffer : public circle {
  protected:
-  LostOffer() : circle(3, 3, {}, {}, {1, lease_request::protocol}) {}
+  LostOffer() : circle(3, 3, {}) {}
 
   void SetUp() override {
     is_lost_ = [this](std::size_t, const envelope& what) {

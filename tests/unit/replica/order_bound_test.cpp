@@ -6,7 +6,7 @@ namespace {
 
 class OrderBound : public circle {
  protected:
-  OrderBound() : circle(3, 3, {}, {}, {}, small_window()) {}
+  OrderBound() : circle(3, 3, {}, {}, small_window()) {}
 
   static settings small_window() {
     settings made;

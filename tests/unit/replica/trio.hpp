@@ -27,7 +27,7 @@ class circle : public testing::Test {
  protected:
   /// `arbitrator`: which of them is one; nobody, when it is none of them. `from`: what all begin with.
   circle(std::size_t count, std::size_t arbitrator, const settings& how, const recovered_position& from = {},
-         protocols speaks = {}, const std::optional<settings>& of_last = {})
+         const std::optional<settings>& of_last = {})
       : arbitrator_(arbitrator), from_(from) {
     base::random chance(1);
     for (std::size_t i = 0; i < count; ++i) {
@@ -36,7 +36,6 @@ class circle : public testing::Test {
       who.name = std::string(1, static_cast<char>('a' + i));
       who.address = who.name + ":4567";
       who.arbitrator = i == arbitrator;
-      who.speaks = speaks;
       members_.emplace_back(i + 1 == count ? of_last.value_or(how) : how, who, chance.next(), base::logger());
     }
     members_[a].bootstrap(now_, {chance.id(), from});

@@ -287,25 +287,12 @@ class message_maker {
       case 16:
         return replica::fence_answer{number(), number(), number()};
       case 17:
-        return replica::claim{number(),
-                              flag(),
-                              weight(),
-                              record(),
-                              number(),
-                              number(),
-                              {id(), number()},
-                              flag(),
-                              number(),
-                              number(),
-                              number(),
-                              flag(),
-                              flag(),
-                              flag(),
-                              file(),
-                              flag(),
-                              flag(),
-                              number(),
-                              flag() ? std::optional(mark()) : std::nullopt};
+        return replica::claim{number(),         flag(),   weight(),
+                              record(),         number(), number(),
+                              {id(), number()}, flag(),   number(),
+                              number(),         number(), flag(),
+                              flag(),           file(),   flag(),
+                              flag(),           number(), flag() ? std::optional(mark()) : std::nullopt};
       case 18:
         return replica::promise{list(base::limits::claims_max, [&] {
           return replica::claim_id{id(), number()};

@@ -38,7 +38,7 @@ TEST(LockWaits, only_sessions_that_wait_for_a_table_count) {
   EXPECT_THAT(found.lockers, testing::ElementsAre(testing::Pair(1, table_locks::to_write),
                                                   testing::Pair(2, table_locks::some_to_read)));
   EXPECT_FALSE(found.has_replicated_work);
-  take("5", "system user", waits, nullptr);
+  take("5", "system user", "Waiting to execute in isolation", nullptr);
   EXPECT_TRUE(std::exchange(found.has_replicated_work, false));
   take("9", "app", waits, "TRUNCATE a");
   EXPECT_TRUE(found.has_replicated_work);

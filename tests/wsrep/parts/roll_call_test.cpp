@@ -87,13 +87,6 @@ TEST_F(RollCall, nothing_is_skipped_while_a_server_is_away_that_may_have_it) {
   EXPECT_EQ(lacking(), kind::skip);
 }
 
-TEST_F(RollCall, an_older_version_would_not_skip) {
-  show({"me", "z"});
-  answer("me", 10, wire::BEHIND);
-  answer("z", 5, wire::UNTOLD);
-  EXPECT_EQ(lacking(), kind::wait);
-}
-
 TEST_F(RollCall, data_that_are_apart_count_only_when_no_others_are_as_new) {
   show({"me", "z"});
   answer("me", 10, wire::APART);

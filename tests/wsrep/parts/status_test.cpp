@@ -8,22 +8,15 @@ namespace hauberk::wsrep {
 namespace {
 
 TEST(ShownMembers, HaveArbitratorsLastOnceAllServersCountThatWay) {
-  const auto order_with = [](bool is_upgraded) {
-    view now;
-    now.members.resize(3);
-    now.members[0].card = server_card{.server = {}, .name = "younger", .incoming = "", .started = 9}.text();
-    now.members[1].name = "arbitrator";
-    now.members[1].arbitrator = true;
-    now.members[2].card =
-        server_card{
-            .server = {}, .name = "older", .incoming = "", .started = 5, .has_arbitrators_last = is_upgraded}
-            .text();
-    std::string names;
-    for (const server_card& one : sorted_cards(now)) names += one.name + " ";
-    return names;
-  };
-  EXPECT_EQ(order_with(true), "older younger arbitrator ");
-  EXPECT_EQ(order_with(false), "arbitrator older younger ");
+  view now;
+  now.members.resize(3);
+  now.members[0].card = server_card{.server = {}, .name = "younger", .incoming = "", .started = 9}.text();
+  now.members[1].name = "arbitrator";
+  now.members[1].arbitrator = true;
+  now.members[2].card = server_card{.server = {}, .name = "older", .incoming = "", .started = 5}.text();
+  std::string names;
+  for (const server_card& one : sorted_cards(now)) names += one.name + " ";
+  EXPECT_EQ(names, "older younger arbitrator ");
 }
 
 TEST(RoundTrips, AreThoseOfThePresentMinute) {

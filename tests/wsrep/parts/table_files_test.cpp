@@ -111,6 +111,18 @@ TEST_F(TableFiles, CountOnlyForInnodbOutsideTheSystemsDatabase) {
   EXPECT_EQ(before("TRUNCATE t").path, "") << "it keeps the definition";
 }
 
+TEST_F(TableFiles, ShowWhichStatementsHaveNothingToDo) {
+  put("d/aria.frm");
+  for (const char* idle : {"CREATE TABLE IF NOT EXISTS t (id INT)", "drop table if exists `d`.`gone`;",
+                           "/*!40000 ALTER TABLE `t` DISABLE KEYS */", "DO 0"})
+    EXPECT_TRUE(files.is_idle({idle, "d"})) << idle;
+  for (const char* other :
+       {"CREATE TABLE IF NOT EXISTS gone (id INT)", "CREATE TABLE t (id INT)", "DROP TABLE IF EXISTS t",
+        "DROP TABLE IF EXISTS gone, t", "DROP TABLE gone", "ALTER TABLE aria DISABLE KEYS",
+        "ALTER TABLE t ENABLE KEYS, ADD n INT", "DROP TABLE IF EXISTS `\xe9`"})
+    EXPECT_FALSE(files.is_idle({other, "d"})) << other;
+}
+
 TEST_F(TableFiles, ShowANewDefinitionAndALostRenaming) {
   const table_before noted = before();
   EXPECT_EQ(files.effect_since(noted, true), table_effect::none);

@@ -30,7 +30,6 @@ class examination {
     check_links();
     check_admission();
     check_certificates();
-    check_versions();
     std::ranges::stable_sort(findings_, {}, &finding::level);
     return std::move(findings_);
   }
@@ -67,17 +66,8 @@ class examination {
            " says: " + link::printable(member.own->said.last.text, base::limits::reason_bytes_max) + ".";
   }
 
-  /// It is in a view, and does not say whether that has a quorum.
-  [[nodiscard]] static bool is_too_old(const member_status& member) {
-    return member.own && !member.own->said.last.group && reason_of(member.own->said.last) == errc::ok;
-  }
-
   void check_quorum() {
     if (now_.answering() == 0) return add_no_answer();
-    if (const std::string older = names_where(is_too_old); now_.primaries() == 0 && !older.empty())
-      return add_outage(severity::warning, "quorum_unknown", "", "It is not known whether there is a quorum",
-                        "An older version runs at " + older + ", which does not tell that.",
-                        "Upgrade the members one at a time.");
     if (now_.primaries() == 0) return add_no_quorum();
     std::vector<std::string> primaries;
     for (const side& each : now_.sides)
@@ -185,7 +175,7 @@ class examination {
                   "Read the log of " + name +
                       ": the network may fail, or the others refuse it, as for a revoked certificate. It "
                       "rejoins by itself once that is mended.");
-    if (member.is == standing::waiting && now_.primaries() > 0 && !is_too_old(member))
+    if (member.is == standing::waiting && now_.primaries() > 0)
       add_absence(member, "member_waiting", " runs, but has not joined yet",
                   cause_of_waiting(member).empty()
                       ? "It may be receiving a copy of the data, or lack a link to one of the members."
@@ -443,15 +433,6 @@ class examination {
       add(severity::warning, "monitor_files", "", "The monitor cannot load its certificate files",
           "It still uses the previous ones. " + own.problem + ".",
           "Correct the files. No restart is needed.");
-  }
-
-  void check_versions() {
-    const std::string older =
-        names_where([](const member_status& member) { return member.own && member.numbers() == nullptr; });
-    if (!older.empty())
-      add(severity::notice, "older_version", "", "An older version runs at " + older,
-          "It does not report commit latency, round trips or the reasons for changes of membership.",
-          "Upgrade the members one at a time.");
   }
 
   const snapshot& now_;

@@ -12,7 +12,7 @@ using wire::change_kind;
 
 constexpr std::size_t samples_max = 600, changes_max = 50;
 
-/// The member's own position, unless it is catching up. An older version tells only what it has received.
+/// The member's own position, unless it is catching up.
 std::optional<position_t> position_of(const reading& from) {
   const mesh::member_report* self = from.find(from.said.name);
   if (!from.is_primary() || self == nullptr || !self->state || self->state->is_catching_up)

@@ -39,7 +39,7 @@ class plan : public testing::Test {
   claim& claim_of(char name, const uuid& process) {
     auto& [its_process, c] = nodes_[std::string(1, name)];
     its_process = process;
-    c.is_open = c.knows_departures = true;
+    c.is_open = true;
     c.version = c.weight = 1;
     c.known.seats = {seat_of(name)};
     c.known.decided = base_;

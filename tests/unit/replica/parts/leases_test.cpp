@@ -13,7 +13,6 @@ class leases : public one_member {
   void begin_with_leases(char leader) {
     begin("abc", leader);
     view next = view_of("abc", 2);
-    next.protocol = lease_request::protocol;
     commit(std::move(next));
   }
   void say_held(char name, position_t upto) {
@@ -61,12 +60,6 @@ TEST_F(leases, end_with_the_pledges_and_hold_back_the_commits_until_then) {
   commits_.count();
   EXPECT_EQ(my_.committed(), 3U);
   EXPECT_FALSE(pledges_.is_given_to_another(my_.self.process));
-}
-
-TEST_F(leases, are_not_given_in_a_group_with_an_older_member) {
-  begin("abc", 'a');
-  say_held('b', 1);
-  EXPECT_TRUE(grant().empty());
 }
 
 TEST_F(leases, are_asked_back_and_end_by_the_word_of_the_holder) {
