@@ -12,7 +12,7 @@ if(HAUBERK_TOOL)
     rotate_test.cpp rotate_load_test.cpp input_test.cpp history_test.cpp standard_files_test.cpp
     setup_test.cpp arbitrator_test.cpp status_test.cpp own_policy_test.cpp in_force_test.cpp ram_disk_test.cpp bench_test.cpp
     deployment_test.cpp process.cpp)
-  target_link_libraries(tool_processes PRIVATE nlohmann_json::nlohmann_json PkgConfig::HAUBERK_HTTPLIB)
+  target_link_libraries(tool_processes PRIVATE hauberk_tool_parts)
   target_compile_definitions(tool_processes PRIVATE HAUBERK_BINARY="$<TARGET_FILE:hauberk_tool>")
   add_dependencies(tool_processes hauberk_tool)
 

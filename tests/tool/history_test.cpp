@@ -8,6 +8,7 @@
 
 #include "machine/snapshot_file.hpp"
 #include "tool/running_group.hpp"
+#include "wsrep/folder/checkpoint_file.hpp"
 
 namespace hauberk::test {
 namespace {
@@ -181,9 +182,9 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
   };
   EXPECT_EQ(of_server()["position"], first + 1);
   EXPECT_EQ(of_server()["era"], 0);
-  std::ofstream(dir_ / "n1/hauberk.checkpoint.gvwstate.dat")
-      << "hauberk checkpoint 1 0\n\x08" << static_cast<char>(first % 128 + 128)
-      << static_cast<char>(first / 128);
+  wsrep::wire::Checkpoint checkpoint;
+  checkpoint.set_position(first);
+  ASSERT_TRUE(wsrep::checkpoint_file(dir_ / "n1").save(checkpoint));
   EXPECT_EQ(of_server()["position"], kept["last"]);
 }
 

@@ -32,7 +32,7 @@ character plain_member(const std::string& name) {
 
 link::face face_of(const character& who, const std::string& digest) {
   link::face made;
-  made.mine.protocol_min = made.mine.protocol_max = 1;
+  made.mine.protocol_min = made.mine.protocol_max = replica::own_protocols.max;
   made.mine.group = who.group;
   made.mine.name = who.name;
   made.mine.process = process_of(who.name);

@@ -86,7 +86,17 @@ def replay_one(cluster, source):
                     if error.code not in ROLLED_BACK:
                         raise
 
+    def start_again():
+        """MariaDB stops the thread if the abort has come between two events."""
+        was_read_only = first.value("SELECT @@global.tx_read_only")
+        first.query("SET GLOBAL tx_read_only = 0")
+        first.query("START SLAVE")
+        await_count(first, source)
+        first.query(f"SET GLOBAL tx_read_only = {was_read_only}")
+
     def is_replayed():
+        if first.query("SHOW STATUS LIKE 'slave_running'")[0][1] == "OFF":
+            start_again()
         before = first.status()["local_replays"]
         # As a statement it locks the other row, too.
         source.query("UPDATE e.a SET v = v + 1 WHERE id + 0 = 0")
