@@ -224,7 +224,7 @@ inline constexpr std::uint64_t seeds_for_all = 10000, seeds_for_most = 600;
 inline constexpr std::array rare_states{
     state::torn_file,        state::evicted_unheard, state::banned_refused,   state::forced_beside_a_primary,
     state::forced,           state::force_refused,   state::arbitrator_leads, state::reformed_by_the_living,
-    state::ticket_committed, state::padding_cut};
+    state::ticket_committed, state::padding_cut,     state::lost_saved};
 
 /// How often each state was reached, in one run or in many.
 class sometimes {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "wsrep/core/error_codes.hpp"
 #include "wsrep/node/ddl_verdict.hpp"
 #include "wsrep/node/nonblocking_ddl.hpp"
 #include "wsrep/server/binlog_events.hpp"
@@ -85,11 +86,14 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   return true;
 }
 
-/// A server that comes late does not try what has failed in the cluster: the cause may not be here. But it
-/// has to abort the same streamed transactions.
+/// A server that comes late does not try what has failed in the cluster: the cause may not be here. A member
+/// has to abort the same streamed transactions, since some may be its own. One that catches up does so only
+/// if it will fail, too. Otherwise their servers' rollbacks end them.
 bool is_to_skip(const ddl_status& plan) {
   const bool has_failed_without_effect = plan.is_final && plan.verdict.has_failed && !plan.verdict.is_partial;
-  return plan.decided == ddl_status::decision::skip || (has_failed_without_effect && !plan.has_ended_streams);
+  const bool must_end_streams =
+      plan.has_ended_streams && (!plan.is_past || follows_from_data(plan.verdict.error));
+  return plan.decided == ddl_status::decision::skip || (has_failed_without_effect && !must_end_streams);
 }
 
 std::optional<account> account_in(const wire::Ddl& terms) {

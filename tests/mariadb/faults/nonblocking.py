@@ -202,7 +202,7 @@ def nonblocking(cluster, _):
             client.query("UPDATE hauberk.slow SET p = 1")
         demand("it succeeds", send(first, "ALTER TABLE slow ADD UNIQUE (p), ALGORITHM=COPY").result() is None)
         third.wait_end()
-        demand("it has said why", "Inconsistency detected" in third.log())
+        demand("it has said why", "has failed with error 1062 here" in third.log())
         third.restart()
         cluster.wait_synced(120)
         cluster.check_equal()

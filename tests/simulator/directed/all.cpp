@@ -198,7 +198,7 @@ constexpr scenario all[] = {
     {"policy_is_on_too_few_disks", policy_is_on_too_few_disks, plain<5>},
     {"arbitrator_alone_stores_nothing", arbitrator_alone_stores_nothing, plain<2>},
     {"last_with_data_leaves_a_heavy_arbitrator", last_with_data_leaves_a_heavy_arbitrator, plain<2>},
-    {"fence_passes_the_leaders_unstored_messages", fence_passes_the_leaders_unstored_messages, three_or_five},
+    {"fence_passes_the_leaders_unstored_messages", fence_passes_the_leaders_unstored_messages, plain<3>},
     {"spare_keeper_gets_batches", spare_keeper_gets_batches, in_batches},
     {"needed_keeper_is_to_be_evicted", needed_keeper_is_to_be_evicted, plain<2>},
     {"arbitrator_joins_before_what_it_had", arbitrator_joins_before_what_it_had, plain<3>},

@@ -291,10 +291,13 @@ void last_with_data_leaves_a_heavy_arbitrator(stage& s) {
 // The leader does not hear what the others have synced, and they hear it of each other. A fence need not wait
 // for its message. It has to for that of a follower, which counts by itself.
 void fence_passes_the_leaders_unstored_messages(stage& s) {
-  // Only there the leader always hears of a commit before it hears of a sync (AHEAD 8).
   machine_list others = form_durable(s);
-  const machine_index leader = s.leader();
+  const machine_index leader = s.leader(), gone = others.back() == leader ? others.front() : others.back();
   std::erase(others, leader);
+  // While a keeper is away, the leader always hears of a commit before it hears of a sync (AHEAD 8).
+  std::erase(others, gone);
+  s.crash(gone);
+  s.expect([&] { return s.weight(gone, leader) < 0; });
   s.wait_below(s.suspect());
   const machine_index sender = s.chance().percent(50) ? leader : others[0];
   const position_t at = s.status(leader).log_end + 1;
