@@ -297,7 +297,7 @@ void fence_passes_the_leaders_unstored_messages(stage& s) {
   // While a keeper is away, the leader always hears of a commit before it hears of a sync (AHEAD 8).
   std::erase(others, gone);
   s.crash(gone);
-  s.expect([&] { return s.weight(gone, leader) < 0; });
+  s.expect([&] { return s.at(leader).core()->current_view()->members.size() == 2; });
   s.wait_below(s.suspect());
   const machine_index sender = s.chance().percent(50) ? leader : others[0];
   const position_t at = s.status(leader).log_end + 1;
