@@ -116,7 +116,9 @@ std::optional<os::table_sync::scope> table_files::scope_of(const sql_text& state
   const auto names =
       possible_tables({statement.text, is_of_database ? "." : statement.database, statement.mode});
   if (!names) return std::nullopt;
-  os::table_sync::scope scope{.databases = {"mysql"}};
+  os::table_sync::scope scope;
+  // One on tables writes only statistics there, which may differ between the servers anyway.
+  if (subject_of(statement) != ddl_subject::table) scope.databases.insert("mysql");
   if (is_of_database && !statement.database.empty())
     scope.databases.insert(names_.file_name_of(std::string(statement.database)));
   for (const table_name& name : *names) {

@@ -149,12 +149,21 @@ void* find_symbol(const char* name) { return ::dlsym(RTLD_DEFAULT, name); }
 
 // The server does not say where it is. Its own descriptor is used: closing another one would release its lock
 // on the file.
+// InnoDB opens another file when it resizes its log.
 std::optional<bool> sync_redo_log() {
   namespace fs = std::filesystem;
+  static std::atomic<int> last_found{-1};
+  const fs::path descriptors = "/proc/self/fd";
   std::error_code ignored;
-  for (fs::directory_iterator one("/proc/self/fd", ignored), end; one != end; one.increment(ignored))
-    if (fs::read_symlink(one->path(), ignored).filename() == "ib_logfile0")
-      return ::fdatasync(static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10))) == 0;
+  const auto is_log = [&](const fs::path& link) {
+    return fs::read_symlink(link, ignored).filename() == "ib_logfile0";
+  };
+  if (const int file = last_found; is_log(descriptors / std::to_string(file))) return ::fdatasync(file) == 0;
+  for (fs::directory_iterator one(descriptors, ignored), end; one != end; one.increment(ignored)) {
+    if (!is_log(one->path())) continue;
+    last_found = static_cast<int>(std::strtol(one->path().filename().c_str(), nullptr, 10));
+    return ::fdatasync(last_found) == 0;
+  }
   return std::nullopt;
 }
 

@@ -115,6 +115,7 @@ bool table_sync::look_at_tables(const std::string& path, const std::set<std::str
     const std::string stem = path + "/" + table;
     if (!stamp_at(stem + ".frm")) continue;
     if (stamp_at(stem + ".par")) return look_at(path, known, true);
+    if (stamp_at(stem + ".ibd")) continue;
     for (const std::string_view ending : unsynced_endings) {
       const std::string file = stem + std::string(ending);
       if (stamp_at(file) && has_changed(file, known.files[file]) && !sync(file, false)) return false;
