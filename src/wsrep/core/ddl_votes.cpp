@@ -238,13 +238,13 @@ void ddl_votes::disown(position_t change) {
   vote.set_has_failed(!found->second.runs_if_orphaned);
 }
 
-void ddl_votes::end(position_t change) {
+void ddl_votes::end(position_t change, bool is_durable) {
   if (begun_ == change) begun_ = 0;
   const auto found = statements_.find(change);
   if (found == statements_.end()) return;
   const statement& ddl = found->second;
   if (ddl.orphaned_at == 0 || !ddl.status.is_final || ddl.status.is_past || ddl.is_nonblocking) return;
-  if (ddl.status.is_lost) return;
+  if (ddl.status.is_lost || (is_durable && !ddl.unheard)) return;
   wire::DdlVote& vote = settled_.emplace_back();
   vote.set_change(change);
   vote.set_kind(wire::DdlVote::SETTLED);

@@ -71,8 +71,8 @@ class ddl_votes {
   void say(position_t change, const wire::DdlVote& vote);
   /// The statement is of this server's process, and its client is gone.
   void disown(position_t change);
-  /// This server has acted on the verdict.
-  void end(position_t change);
+  /// This server has acted on the verdict. A durable group loses votes only where it is formed anew.
+  void end(position_t change, bool is_durable);
 
   // ---- by anybody ----
 

@@ -57,6 +57,13 @@ bool repairs_itself(const node& of) {
   return ignored_errors::of(of.host.names).has_all_ddl() && !has_local_rows(of);
 }
 
+void warn_of_local_rows(const node& of) {
+  if (has_local_rows(of))
+    of.host.log(log_level::warning,
+                "an SST replaces the tables whose rows are not replicated. To save those rows first, start "
+                "this server with --wsrep-on=OFF, and dump them");
+}
+
 /// The reader goes on meanwhile, however much is queued. The server fails if it stops first.
 template <typename Predicate>
 void read_on_until(node& of, Predicate knows) {
@@ -80,13 +87,16 @@ bool is_failure_shared(node& of) {
   return !of.has_failed();
 }
 
-std::string advice_to_try_again(position_t change, const ddl_outcome& own) {
-  return fmt::format(
-      "the DDL at position {} has {} here, and succeeded in the cluster. This server ends. Remove that "
-      "cause, "
-      "and start it again: it takes a copy of the state, or runs the statement again if no other server has "
-      "more",
-      change, own.text());
+/// The data are whole, and may be the newest.
+void leave_to_try_again(node& of, position_t change, const ddl_outcome& own) {
+  const bool restarts = repairs_itself(of);
+  if (restarts) of.decide(&server_life::need_restart);
+  of.decide(&failures::fail,
+            fmt::format("the DDL at position {} has {} here, and succeeded in the cluster. This server {}. "
+                        "Remove that cause, and start it again: it takes a copy of the state, or runs the "
+                        "statement again if no other server has more",
+                        change, own.text(), restarts ? "ends" : "has left the group"));
+  warn_of_local_rows(of);
 }
 
 }  // namespace
@@ -114,7 +124,7 @@ std::optional<ddl_status> await_decision(node& of, position_t change, bool is_no
 
 ddl_turn::~ddl_turn() {
   if (change_ == 0) return;
-  of_.decide(&ddl_votes::end, change_);
+  of_.decide(&ddl_votes::end, change_, of_.is_durable.load());
   of_.tell_ddl_votes();
 }
 
@@ -123,17 +133,13 @@ std::optional<ddl_status> await_verdict(node& of, position_t change) {
 }
 
 void leave_for_outcome(node& of, position_t change, const ddl_outcome& own, bool may_try_again) {
-  const bool restarts = repairs_itself(of);
-  if (restarts && may_try_again) {
+  if (may_try_again) {
     of.set_back_before(change);
-    return of.decide(&failures::fail_and_restart, advice_to_try_again(change, own));
+    return leave_to_try_again(of, change, own);
   }
-  if (restarts) of.decide(&server_life::need_restart);
+  if (repairs_itself(of)) of.decide(&server_life::need_restart);
   of.decide(&votes::fail_alone, change, own.has_failed ? own.error : 0);
-  if (!restarts && has_local_rows(of))
-    of.host.log(log_level::warning,
-                "an SST replaces the tables whose rows are not replicated. To save those rows first, start "
-                "this server with --wsrep-on=OFF, and dump them");
+  warn_of_local_rows(of);
 }
 
 // ---- non-blocking DDL ----
@@ -161,9 +167,9 @@ bool await_statement(node& of, position_t dependent, const std::atomic<bool>* st
 bool ends_to_try_again(node& of, const saved_statement& statement, const ddl_outcome& own) {
   const std::optional<ddl_outcome> verdict = of.out.changes.verdict_on(statement.at);
   const bool has_failed_alone = own.has_failed && verdict && !own.agrees_with(*verdict);
-  if (!has_failed_alone || !statement.table || !repairs_itself(of)) return false;
+  if (!has_failed_alone || !statement.table) return false;
   of.keep(&folder_state::take_back_outcome);
-  of.decide(&failures::fail_and_restart, advice_to_try_again(statement.at, own));
+  leave_to_try_again(of, statement.at, own);
   return true;
 }
 

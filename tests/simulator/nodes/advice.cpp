@@ -101,6 +101,13 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
     start(*one);
     return true;
   }
+  // In place of `hauberk member allow`, it gives a node its list of peers back.
+  for (node* one : group_.nodes) {
+    if (!one->serves() || !one->has_complained_of("run this at " + one->name + ": hauberk member allow"))
+      continue;
+    start_as_usual(*one);
+    return true;
+  }
   // The most harmless comes first. A node that has lost its files thinks that the group may be new.
   static constexpr auto known = std::to_array<advice>({
       {"and is left as it is", &administrator::name_all_keys},

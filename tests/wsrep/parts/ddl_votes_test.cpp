@@ -152,7 +152,7 @@ TEST_F(DdlVotes, AVerdictAfterAReformingRefutesDataThatCameLater) {
   answer('c', statement_at - 1);
   answer('b', statement_at, wire::APART);
   ASSERT_TRUE(status().is_final && !status().is_lost);
-  votes.end(statement_at);
+  votes.end(statement_at, true);
   wire::Message settled;
   *settled.mutable_vote() = votes.take_owed().value_or(Vote());
   for (const position_t here : {statement_at - 1, statement_at, reformed_at}) {
