@@ -52,7 +52,7 @@ void ddl_votes::start(position_t here, data are) {
   settled_.clear();
   servers_.clear();
   started_at_ = here;
-  view_at_ = begun_ = 0;
+  view_at_ = begun_ = sends_settled_at_ = 0;
   is_member_ = is_refuted_ = false;
   began_with_ = are;
   if (are == data::unconfirmed) statements_[here].own.emplace().set_kind(wire::DdlVote::RESULT);
@@ -127,6 +127,7 @@ void ddl_votes::leave_to_end(position_t change) {
 }
 
 // No server passes a statement before its verdict. One whose data are in doubt says so in its answer.
+// Data that are apart go on only if no server has more, and then nobody is left to copy from.
 void ddl_votes::hear_position(std::string_view sender, const wire::Message& message) {
   const bool is_transaction = message.flags() != 0 && (message.flags() & abi::rolls_back) == 0;
   const bool has_sound_data = is_transaction || (message.answers() != 0 && message.stand() != wire::APART);
@@ -134,7 +135,9 @@ void ddl_votes::hear_position(std::string_view sender, const wire::Message& mess
   for (auto& [change, ddl] : statements_) {
     if (ddl.status.is_final || !ddl.unheard || server == servers_.end()) continue;
     const bool is_known = ddl.origin || ddl.status.decided != decision::open;
-    if (is_known && has_sound_data && message.seen() >= change && !ddl.has_result_of(server->first)) {
+    const bool has_passed_unheard =
+        has_sound_data && message.seen() >= change && !ddl.has_result_of(server->first);
+    if (is_known && has_passed_unheard && began_with_ != data::apart) {
       ddl.status.is_lost = true;
       conclude(change, ddl);
     } else if (message.answers() != 0 || message.vote().change() == change) {
@@ -211,6 +214,7 @@ void ddl_votes::name_if_outvoted(position_t change, const statement& ddl, const 
 // Commits may pass non-blocking DDL before its decision is in the log. One that the sequencer has voided
 // never gets a verdict.
 void ddl_votes::forget(position_t upto) {
+  if (upto >= sends_settled_at_) sends_settled_at_ = 0;
   std::erase_if(statements_, [&](const auto& each) {
     const auto& [change, ddl] = each;
     const bool is_over = ddl.status.is_final ? !(is_member_ && vote_due(ddl)) : !ddl.own;
@@ -245,6 +249,9 @@ void ddl_votes::end(position_t change, bool is_durable) {
   const statement& ddl = found->second;
   if (ddl.orphaned_at == 0 || !ddl.status.is_final || ddl.status.is_past || ddl.is_nonblocking) return;
   if (ddl.status.is_lost || (is_durable && !ddl.unheard)) return;
+  // It would refute this server's own tables after a crash before that view. In memory, the newest go on even
+  // so.
+  if (is_durable) sends_settled_at_ = std::max(sends_settled_at_, ddl.orphaned_at);
   wire::DdlVote& vote = settled_.emplace_back();
   vote.set_change(change);
   vote.set_kind(wire::DdlVote::SETTLED);
@@ -271,7 +278,7 @@ std::optional<wire::DdlVote> ddl_votes::vote_due(const statement& ddl) const {
 
 std::optional<wire::DdlVote> ddl_votes::take_owed() {
   if (!is_member_) return std::nullopt;
-  if (!settled_.empty()) {
+  if (!settled_.empty() && sends_settled_at_ == 0) {
     wire::DdlVote vote = std::move(settled_.back());
     settled_.pop_back();
     return vote;

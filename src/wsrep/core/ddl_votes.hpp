@@ -134,6 +134,7 @@ class ddl_votes {
   std::set<std::string> older_servers_;
   position_t started_at_ = 0, view_at_ = 0;
   position_t begun_ = 0;
+  position_t sends_settled_at_ = 0;  // once that is applied
   bool is_member_ = false;
   data began_with_ = data::sound;
   bool is_refuted_ = false;

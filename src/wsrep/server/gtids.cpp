@@ -215,7 +215,9 @@ void gtids::after(const view_image& view) {
                               std::to_string(configured_.domain) + " of its wsrep_gtid_domain_id");
   if (std::exchange(in_force_, now) != now) is_saved_ = false;
   if (const auto tables = view.status == abi::disconnected ? counter_.in_tables() : std::nullopt) {
-    save({{now, tables->number}, true});
+    const bool is_as_rested =
+        remembered_ && remembered_->last.origin == now && remembered_->last.number == tables->number;
+    save({{now, tables->number}, true, is_as_rested ? remembered_->rested_at : ""});
     is_saved_ = false;
   } else if (!std::exchange(is_saved_, true)) {
     const memory before = remembered_ && !remembered_->is_final ? *remembered_ : memory();

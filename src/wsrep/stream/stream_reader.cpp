@@ -120,8 +120,8 @@ bool stream_reader::is_owing() const {
 
 // A vote on DDL goes first: it explains the position that an answer tells.
 void stream_reader::pay() {
-  const bool owes_vote = !of_.tell_ddl_votes() && of_.life().counts_on_quorum();
   if (of_.has_ddl_votes()) of_.decide(&ddl_votes::forget, of_.applied.passed());
+  const bool owes_vote = !of_.tell_ddl_votes() && of_.life().counts_on_quorum();
   const views::news news = of_.decide(&views::end_event, order_.is_sound(), of_.applied.passed());
   const wire::Message* const note = order_.note();
   bool owes = note != nullptr || news.is_owed;

@@ -145,6 +145,15 @@ TEST_F(DdlVotes, AfterAReformingAServerThatHasPassedTheStatementLosesItsVerdict)
   EXPECT_TRUE(status().is_final && status().is_lost);
 }
 
+TEST_F(DdlVotes, DataThatAreApartRunAStatementWhoseVerdictIsLost) {
+  votes.start(0, ddl_votes::data::apart);
+  send_statement(true);
+  show("b", "b");
+  answer('b', statement_at);
+  show("c", "c");
+  EXPECT_TRUE(votes.is_ready(statement_at) && !status().is_lost);
+}
+
 TEST_F(DdlVotes, AVerdictAfterAReformingRefutesDataThatCameLater) {
   send_statement();
   show("bc", "bc");
@@ -153,6 +162,8 @@ TEST_F(DdlVotes, AVerdictAfterAReformingRefutesDataThatCameLater) {
   answer('b', statement_at, wire::APART);
   ASSERT_TRUE(status().is_final && !status().is_lost);
   votes.end(statement_at, true);
+  EXPECT_FALSE(votes.take_owed()) << "it would refute its own tables";
+  votes.forget(reformed_at);
   wire::Message settled;
   *settled.mutable_vote() = votes.take_owed().value_or(Vote());
   for (const position_t here : {statement_at - 1, statement_at, reformed_at}) {
