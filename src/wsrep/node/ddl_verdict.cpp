@@ -57,9 +57,9 @@ bool repairs_itself(const node& of) {
   return ignored_errors::of(of.host.names).has_all_ddl() && !has_local_rows(of);
 }
 
-void warn_of_local_rows(const node& of) {
+void advise_on_local_rows(const node& of) {
   if (has_local_rows(of))
-    of.host.log(log_level::warning,
+    of.host.log(log_level::info,
                 "an SST replaces the tables whose rows are not replicated. To save those rows first, start "
                 "this server with --wsrep-on=OFF, and dump them");
 }
@@ -96,7 +96,7 @@ void leave_to_try_again(node& of, position_t change, const ddl_outcome& own) {
                         "Remove that cause, and start it again: it takes a copy of the state, or runs the "
                         "statement again if no other server has more",
                         change, own.text(), restarts ? "ends" : "has left the group"));
-  warn_of_local_rows(of);
+  advise_on_local_rows(of);
 }
 
 }  // namespace
@@ -139,7 +139,7 @@ void leave_for_outcome(node& of, position_t change, const ddl_outcome& own, bool
   }
   if (repairs_itself(of)) of.decide(&server_life::need_restart);
   of.decide(&votes::fail_alone, change, own.has_failed ? own.error : 0);
-  warn_of_local_rows(of);
+  advise_on_local_rows(of);
 }
 
 // ---- non-blocking DDL ----
