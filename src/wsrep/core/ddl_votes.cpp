@@ -22,6 +22,8 @@ std::string bytes_of(const uuid& server) {
   return {reinterpret_cast<const char*>(server.bytes.data()), server.bytes.size()};
 }
 
+bool is_durable(const view& now) { return now.policy.find("pc.durable=yes") != std::string::npos; }
+
 /// A success needs half of the voters, and a failure more. If all have voted and none has that, the most
 /// frequent result counts, and among those a success or else the first.
 std::optional<ddl_outcome> verdict_of(const std::vector<ddl_outcome>& results, std::size_t voters) {
@@ -54,6 +56,7 @@ void ddl_votes::start(position_t here, data are) {
   started_at_ = here;
   view_at_ = begun_ = sends_settled_at_ = 0;
   is_member_ = is_refuted_ = false;
+  expects_joiners_ = true;
   began_with_ = are;
   if (are == data::unconfirmed) statements_[here].own.emplace().set_kind(wire::DdlVote::RESULT);
 }
@@ -92,6 +95,7 @@ void ddl_votes::take_view(const view& now, bool is_own) {
     if (is_formed_anew && !ddl.is_nonblocking) {
       ddl.orphaned_at = now.start;
       ddl.unheard.emplace();
+      ddl.is_guess = ddl.status.decided == decision::skip && !is_durable(now);
     }
     if (ddl.unheard) {
       ddl.unheard->insert(now.joined.begin(), now.joined.end());
@@ -122,6 +126,7 @@ void ddl_votes::leave_to_end(position_t change) {
   statement& ddl = found->second;
   ddl.is_nonblocking = true;
   ddl.unheard.reset();
+  ddl.is_guess = false;
   if (std::exchange(ddl.status.is_lost, false)) ddl.status.is_final = false;
   settle(change, ddl);
 }
@@ -135,12 +140,13 @@ void ddl_votes::hear_position(std::string_view sender, const wire::Message& mess
   for (auto& [change, ddl] : statements_) {
     if (ddl.status.is_final || !ddl.unheard || server == servers_.end()) continue;
     const bool is_known = ddl.origin || ddl.status.decided != decision::open;
-    const bool has_passed_unheard =
-        has_sound_data && message.seen() >= change && !ddl.has_result_of(server->first);
-    if (is_known && has_passed_unheard && began_with_ != data::apart) {
+    const bool is_answer = message.answers() != 0, has_position = message.seen() >= change;
+    const bool has_passed = has_position && (has_sound_data || (is_answer && ddl.is_guess));
+    const bool is_heard = (is_answer && (has_position || !ddl.is_guess)) || message.vote().change() == change;
+    if (is_known && has_passed && !ddl.has_result_of(server->first) && began_with_ != data::apart) {
       ddl.status.is_lost = true;
       conclude(change, ddl);
-    } else if (message.answers() != 0 || message.vote().change() == change) {
+    } else if (is_heard) {
       ddl.unheard->erase(server->second);
       settle(change, ddl);
     }
@@ -285,7 +291,7 @@ std::optional<wire::DdlVote> ddl_votes::take_owed() {
   }
   for (auto& [change, ddl] : statements_) {
     std::optional<wire::DdlVote> vote = vote_due(ddl);
-    if (!vote) continue;
+    if (!vote || (ddl.is_guess && expects_joiners_)) continue;
     ddl.sent = vote->kind();
     vote->set_change(change);
     vote->set_server(bytes_of(own_));
@@ -321,6 +327,13 @@ bool ddl_votes::is_ready(position_t change) const {
 bool ddl_votes::is_unconfirmed() const {
   const ddl_status first = status_of(started_at_);
   return first.decided != decision::open && !first.is_final;
+}
+
+bool ddl_votes::awaits_joiners() const {
+  const auto is_open_guess = [](const auto& each) {
+    return each.second.is_guess && !each.second.status.is_final;
+  };
+  return expects_joiners_ && std::ranges::any_of(statements_, is_open_guess);
 }
 
 bool ddl_votes::has_open() const {

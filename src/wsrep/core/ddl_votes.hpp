@@ -60,6 +60,8 @@ class ddl_votes {
   void take_message(position_t at, std::string_view sender, const wire::Message& message);
   /// That statement is non-blocking. It needs only a decision, since its END compares the results.
   void leave_to_end(position_t change);
+  /// The other servers have had their time to join.
+  void stop_expecting_joiners() { expects_joiners_ = false; }
   /// All up to here is applied.
   void forget(position_t upto);
 
@@ -84,6 +86,8 @@ class ddl_votes {
   [[nodiscard]] bool is_unconfirmed() const;
   /// The data with which this stay began differ from the cluster's, or may.
   [[nodiscard]] bool is_refuted() const { return is_refuted_; }
+  /// It holds a vote back until `stop_expecting_joiners`.
+  [[nodiscard]] bool awaits_joiners() const;
   /// Any statement lacks its verdict.
   [[nodiscard]] bool has_open() const;
   [[nodiscard]] bool has_any() const { return !statements_.empty() || !settled_.empty(); }
@@ -109,6 +113,9 @@ class ddl_votes {
     position_t orphaned_at = 0;
     /// Behind a view that has formed the group anew: the servers that have not told how far their data go.
     std::optional<std::set<std::string, std::less<>>> unheard{};
+    /// It is to be skipped since a group in memory was formed anew without its decision. It may have been
+    /// acknowledged, so the tables of any server that have its position count for more.
+    bool is_guess = false;
     std::optional<wire::DdlVote> own{};
     std::optional<wire::DdlVote::Kind> sent{};
 
@@ -136,6 +143,7 @@ class ddl_votes {
   position_t begun_ = 0;
   position_t sends_settled_at_ = 0;  // once that is applied
   bool is_member_ = false;
+  bool expects_joiners_ = true;
   data began_with_ = data::sound;
   bool is_refuted_ = false;
 };

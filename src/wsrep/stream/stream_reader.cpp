@@ -121,7 +121,9 @@ bool stream_reader::is_owing() const {
 // A vote on DDL goes first: it explains the position that an answer tells.
 void stream_reader::pay() {
   if (of_.has_ddl_votes()) of_.decide(&ddl_votes::forget, of_.applied.passed());
-  const bool owes_vote = !of_.tell_ddl_votes() && of_.life().counts_on_quorum();
+  const bool holds_vote = of_.has_ddl_votes() && of_.ask(&ddl_votes::awaits_joiners);
+  if (holds_vote && !expects_joiners()) of_.decide(&ddl_votes::stop_expecting_joiners);
+  const bool owes_vote = (!of_.tell_ddl_votes() || holds_vote) && of_.life().counts_on_quorum();
   const views::news news = of_.decide(&views::end_event, order_.is_sound(), of_.applied.passed());
   const wire::Message* const note = order_.note();
   bool owes = note != nullptr || news.is_owed;

@@ -30,6 +30,7 @@ class DdlVotes : public testing::Test {
   void show(const std::string& servers, const std::string& joined = "") {
     view now;
     now.start = ++position;
+    now.policy = policy;
     for (const char server : servers) {
       server_card card{id_of(server), {static_cast<char>(std::tolower(server))}, ""};
       card.votes_on_ddl = std::islower(server) != 0;
@@ -69,6 +70,7 @@ class DdlVotes : public testing::Test {
   uuid own = id_of('c');
   ddl_votes votes{shared, own};
   position_t position = 0;
+  std::string policy = "pc.durable=yes\n";
 };
 
 TEST_F(DdlVotes, OnlyTheOriginsFirstVoteDecides) {
@@ -152,6 +154,17 @@ TEST_F(DdlVotes, DataThatAreApartRunAStatementWhoseVerdictIsLost) {
   answer('b', statement_at);
   show("c", "c");
   EXPECT_TRUE(votes.is_ready(statement_at) && !status().is_lost);
+}
+
+TEST_F(DdlVotes, InMemoryAnOrphanIsNotSkippedBeforeTablesThatHaveItCanCome) {
+  policy.clear();
+  send_statement();
+  show("c", "c");
+  answer('c', statement_at - 1);
+  EXPECT_TRUE(!status().is_final && votes.awaits_joiners() && !votes.take_owed());
+  show("bc", "b");
+  answer('b', statement_at, wire::APART);
+  EXPECT_TRUE(status().is_lost);
 }
 
 TEST_F(DdlVotes, AVerdictAfterAReformingRefutesDataThatCameLater) {
