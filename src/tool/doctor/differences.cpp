@@ -117,6 +117,7 @@ struct comparison_round {
   bool has_met_ddl = false, has_several_releases = false;
 };
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): it changes them, through structured bindings
 comparison_round compare_descriptions(server_descriptions descriptions) {
   comparison_round round;
   std::set<std::string> releases, objects;

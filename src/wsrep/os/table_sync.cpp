@@ -112,7 +112,7 @@ bool table_sync::look_at_tables(const std::string& path, const std::set<std::str
   folder& known = databases_[path];
   if (includes_definitions_) return look_at(path, known, true);
   for (const std::string& table : tables) {
-    const std::string stem = path + "/" + table;
+    const std::string stem = std::string(path).append("/").append(table);
     if (!stamp_at(stem + ".frm")) continue;
     if (stamp_at(stem + ".par")) return look_at(path, known, true);
     if (stamp_at(stem + ".ibd")) continue;
