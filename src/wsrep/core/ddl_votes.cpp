@@ -22,8 +22,6 @@ std::string bytes_of(const uuid& server) {
   return {reinterpret_cast<const char*>(server.bytes.data()), server.bytes.size()};
 }
 
-bool is_durable(const view& now) { return now.policy.find("pc.durable=yes") != std::string::npos; }
-
 /// A success needs half of the voters, and a failure more. If all have voted and none has that, the most
 /// frequent result counts, and among those a success or else the first.
 std::optional<ddl_outcome> verdict_of(const std::vector<ddl_outcome>& results, std::size_t voters) {
@@ -82,6 +80,7 @@ void ddl_votes::take_view(const view& now, bool is_own) {
   if (now.start <= view_at_) return;  // it comes again when the quorum is back
   view_at_ = now.start;
   note_servers(now);
+  is_durable_ = now.policy.find("pc.durable=yes\n") != std::string::npos;
   const bool is_formed_anew = now.joined.size() == now.members.size();
   for (auto& [change, ddl] : statements_) {
     if (ddl.status.is_final) continue;
@@ -95,7 +94,7 @@ void ddl_votes::take_view(const view& now, bool is_own) {
     if (is_formed_anew && !ddl.is_nonblocking) {
       ddl.orphaned_at = now.start;
       ddl.unheard.emplace();
-      ddl.is_guess = ddl.status.decided == decision::skip && !is_durable(now);
+      ddl.is_guess = ddl.status.decided == decision::skip && !is_durable_;
     }
     if (ddl.unheard) {
       ddl.unheard->insert(now.joined.begin(), now.joined.end());
@@ -248,16 +247,16 @@ void ddl_votes::disown(position_t change) {
   vote.set_has_failed(!found->second.runs_if_orphaned);
 }
 
-void ddl_votes::end(position_t change, bool is_durable) {
+void ddl_votes::end(position_t change) {
   if (begun_ == change) begun_ = 0;
   const auto found = statements_.find(change);
   if (found == statements_.end()) return;
   const statement& ddl = found->second;
   if (ddl.orphaned_at == 0 || !ddl.status.is_final || ddl.status.is_past || ddl.is_nonblocking) return;
-  if (ddl.status.is_lost || (is_durable && !ddl.unheard)) return;
+  if (ddl.status.is_lost || (is_durable_ && !ddl.unheard)) return;
   // It would refute this server's own tables after a crash before that view. In memory, the newest go on even
   // so.
-  if (is_durable) sends_settled_at_ = std::max(sends_settled_at_, ddl.orphaned_at);
+  if (is_durable_) sends_settled_at_ = std::max(sends_settled_at_, ddl.orphaned_at);
   wire::DdlVote& vote = settled_.emplace_back();
   vote.set_change(change);
   vote.set_kind(wire::DdlVote::SETTLED);

@@ -74,7 +74,7 @@ class ddl_votes {
   /// The statement is of this server's process, and its client is gone.
   void disown(position_t change);
   /// This server has acted on the verdict. A durable group loses votes only where it is formed anew.
-  void end(position_t change, bool is_durable);
+  void end(position_t change);
 
   // ---- by anybody ----
 
@@ -143,6 +143,7 @@ class ddl_votes {
   position_t begun_ = 0;
   position_t sends_settled_at_ = 0;  // once that is applied
   bool is_member_ = false;
+  bool is_durable_ = false;  // by the last view, so that all readers of the log agree
   bool expects_joiners_ = true;
   data began_with_ = data::sound;
   bool is_refuted_ = false;

@@ -124,7 +124,7 @@ std::optional<ddl_status> await_decision(node& of, position_t change, bool is_no
 
 ddl_turn::~ddl_turn() {
   if (change_ == 0) return;
-  of_.decide(&ddl_votes::end, change_, of_.is_durable.load());
+  of_.decide(&ddl_votes::end, change_);
   of_.tell_ddl_votes();
 }
 

@@ -174,7 +174,7 @@ TEST_F(DdlVotes, AVerdictAfterAReformingRefutesDataThatCameLater) {
   answer('c', statement_at - 1);
   answer('b', statement_at, wire::APART);
   ASSERT_TRUE(status().is_final && !status().is_lost);
-  votes.end(statement_at, true);
+  votes.end(statement_at);
   EXPECT_FALSE(votes.take_owed()) << "it would refute its own tables";
   votes.forget(reformed_at);
   wire::Message settled;
