@@ -26,7 +26,7 @@ prepare() {  # PROGRAM
   local root
   root=$(dirname "${BASH_SOURCE[0]}")/..
   if [ -z "${HAUBERK:-}" ] || [ -z "${PROGRAM:-}" ]; then
-    echo "== building build/release (the first time takes 5 to 12 minutes)"
+    echo "== building build/release (the first time takes about 5 minutes on two cores)"
     "$root/cmake/build.sh" release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_tool "$1"
   fi
   hauberk=$(realpath -e -- "${HAUBERK:-$root/build/release/bin/hauberk}")

@@ -92,7 +92,7 @@ fail() {
 # ---- the tool ----
 
 if [ -z "${HAUBERK:-}" ]; then
-  echo "== building build/release (the first time takes 5 to 12 minutes)"
+  echo "== building build/release (the first time takes about 5 minutes on two cores)"
   "$here/../cmake/install-deps.sh" --only tool openssl
   "$here/../cmake/build.sh" release -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF -- hauberk_tool
   HAUBERK=$here/../build/release/bin/hauberk

@@ -222,7 +222,8 @@ void ddl_votes::forget(position_t upto) {
   if (upto >= sends_settled_at_) sends_settled_at_ = 0;
   std::erase_if(statements_, [&](const auto& each) {
     const auto& [change, ddl] = each;
-    const bool is_over = ddl.status.is_final ? !(is_member_ && vote_due(ddl)) : !ddl.own;
+    const bool may_yet_vote = ddl.own || (ddl.is_nonblocking && ddl.origin == own_);
+    const bool is_over = ddl.status.is_final ? !(is_member_ && vote_due(ddl)) : !may_yet_vote;
     return change <= upto && change != begun_ && is_over;
   });
 }

@@ -137,7 +137,10 @@ void leave_for_outcome(node& of, position_t change, const ddl_outcome& own, bool
     of.set_back_before(change);
     return leave_to_try_again(of, change, own);
   }
-  if (repairs_itself(of)) of.decide(&server_life::need_restart);
+  // A statement that the others have skipped as an orphan has failed nowhere, so there is no error to look
+  // at.
+  const bool was_skipped = of.ask(&ddl_votes::status_of, change).decided == ddl_status::decision::skip;
+  if (was_skipped ? !has_local_rows(of) : repairs_itself(of)) of.decide(&server_life::need_restart);
   of.decide(&votes::fail_alone, change, own.has_failed ? own.error : 0);
   advise_on_local_rows(of);
 }

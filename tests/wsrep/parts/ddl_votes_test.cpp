@@ -156,6 +156,16 @@ TEST_F(DdlVotes, DataThatAreApartRunAStatementWhoseVerdictIsLost) {
   EXPECT_TRUE(votes.is_ready(statement_at) && !status().is_lost);
 }
 
+TEST_F(DdlVotes, TheOriginOfNonblockingDdlMayDecideAfterCommitsHavePassedIt) {
+  own = id_of('a');
+  show("abc");
+  send_statement(true);
+  votes.leave_to_end(statement_at);
+  votes.forget(statement_at);
+  votes.say(statement_at, Vote());
+  EXPECT_TRUE(votes.take_owed());
+}
+
 TEST_F(DdlVotes, InMemoryAnOrphanIsNotSkippedBeforeTablesThatHaveItCanCome) {
   policy.clear();
   send_statement();
