@@ -133,7 +133,11 @@ ddl_origin::ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> 
       may_rebuild_table(statement_) && std::ranges::any_of(keys_, has_local_rows);
   ddl.is_compared = ddl.is_compared && !depends_on_local_rows;
   ddl.content.add(events_.data(), events_.size());
-  terms_.set_runs_if_orphaned(may_take_long(statement_) && !depends_on_local_rows && !names_only_logs() &&
+  const auto is_temporary = [&](const table_name& name) { return has_temporary_table(names_, name); };
+  const bool are_privileges_checked =
+      may_take_long(statement_) || creates_plain_table(statement_) ||
+      (renames_tables(statement_) && std::ranges::none_of(keys_, is_temporary));
+  terms_.set_runs_if_orphaned(are_privileges_checked && !depends_on_local_rows && !names_only_logs() &&
                               !has_volatile_default(statement_));
   const ddl_settings settings = settings_for(names_, statement_);
   terms_.mutable_settings()->insert(settings.begin(), settings.end());
@@ -214,7 +218,8 @@ std::optional<std::string> ddl_origin::fingerprint() const {
 // The others could not stop at a time limit as this server does. The errors of LOCK TABLES come at once, but
 // a busy machine must not let the others run what is refused here.
 void ddl_origin::start_timer() {
-  if (!terms_.runs_if_orphaned() || has_time_limit(names_) || has_table_locks(names_)) return;
+  if (!terms_.runs_if_orphaned() || !may_take_long(statement_)) return;
+  if (has_time_limit(names_) || has_table_locks(names_)) return;
   timer_.emplace([this] {
     if (!has_ended_.take(os::now() + head_start)) node_.vote_on_ddl(ddl_.at, wire::DdlVote());
   });

@@ -1,4 +1,5 @@
 # What DDL takes from its session, and what it costs the other servers.
+import contextlib
 import itertools
 import threading
 import time
@@ -67,6 +68,14 @@ def sessions(cluster, _):
     with step("the others are refused"):
         for statements in REFUSED:
             demand(f"{statements[-1]} fails", error_of(second, *statements) == 1180)
+    with step("a statement that would run as an orphan is not sent without its privileges"):
+        run(second, "CREATE USER guest@localhost", "GRANT SELECT ON hauberk.* TO guest@localhost")
+        sent = second.status()["replicated"]
+        with second.connect(user="guest", database="hauberk") as guest:
+            for statement in ("CREATE TABLE theirs (id INT)", "RENAME TABLE t TO theirs", "TRUNCATE t"):
+                with contextlib.suppress(SqlError):
+                    guest.query(statement)
+        demand("nothing was sent", second.status()["replicated"] == sent)
     with step("NOWAIT does not fail at a server with a reader"), third.connect() as reader:
         reader.query("LOCK TABLES hauberk.t READ")
         run(first, "ALTER TABLE t NOWAIT ADD late INT")
