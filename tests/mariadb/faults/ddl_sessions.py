@@ -1,5 +1,4 @@
 # What DDL takes from its session, and what it costs the other servers.
-import contextlib
 import itertools
 import threading
 import time
@@ -69,12 +68,18 @@ def sessions(cluster, _):
         for statements in REFUSED:
             demand(f"{statements[-1]} fails", error_of(second, *statements) == 1180)
     with step("a statement that would run as an orphan is not sent without its privileges"):
+        before = second.status()["replicated"]
         run(second, "CREATE USER guest@localhost", "GRANT SELECT ON hauberk.* TO guest@localhost")
         sent = second.status()["replicated"]
+        demand("DDL that is sent is counted", sent != before)
         with second.connect(user="guest", database="hauberk") as guest:
             for statement in ("CREATE TABLE theirs (id INT)", "RENAME TABLE t TO theirs", "TRUNCATE t"):
-                with contextlib.suppress(SqlError):
+                try:
                     guest.query(statement)
+                except SqlError as error:
+                    demand(f"{statement} lacks a privilege: {error}", error.code == 1142)
+                else:
+                    demand(f"{statement} fails", False)
         demand("nothing was sent", second.status()["replicated"] == sent)
     with step("NOWAIT does not fail at a server with a reader"), third.connect() as reader:
         reader.query("LOCK TABLES hauberk.t READ")
