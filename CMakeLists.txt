@@ -3,7 +3,7 @@
 # upward include does not compile.
 cmake_minimum_required(VERSION 3.25)
 get_property(HAUBERK_USER_LANGUAGES GLOBAL PROPERTY ENABLED_LANGUAGES)  # of a project that has us as a subfolder
-project(hauberk VERSION 0.3.0 LANGUAGES CXX C
+project(hauberk VERSION 0.4.0 LANGUAGES CXX C
         DESCRIPTION "TLS-encrypted group replication transport")
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
@@ -52,7 +52,7 @@ hauberk_room(startup ROOMS replica)
 hauberk_room(link ROOMS wire tls)
 hauberk_room(history ROOMS wire)
 hauberk_room(net ROOMS link LIBS Boost::headers Threads::Threads)
-hauberk_room(engine ROOMS net history startup FACE metrics.hpp)
+hauberk_room(engine ROOMS net history startup FACE metrics.hpp state_verdict.hpp)
 hauberk_room(api ROOMS engine FACE *)
 # These two use a group by the public headers alone, as any program does.
 hauberk_room(machine ROOMS wire tls LIBS OpenSSL::SSL OpenSSL::Crypto Threads::Threads FACE *)

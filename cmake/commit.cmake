@@ -1,5 +1,5 @@
 # The object library `hauberk_commit` has one function, `hauberk::build_name()`: the version and the commit, as in
-# "0.3.0+1a636ae". Only the tool and the provider link it, so a new commit leaves all else as it is.
+# "0.4.0+1a636ae". Only the tool and the provider link it, so a new commit leaves all else as it is.
 # Each build runs this file again, as a script that is given SOURCE, VERSION and FILE.
 cmake_policy(VERSION 3.25)
 

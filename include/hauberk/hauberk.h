@@ -53,7 +53,7 @@ extern "C" {
 #define HAUBERK_ABI 14
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
-/** Such as "0.3.0". Do not free it. */
+/** Such as "0.4.0". Do not free it. */
 HAUBERK_C_API const char* hauberk_version(void);
 
 /* ---- errors ---- */

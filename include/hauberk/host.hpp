@@ -2,8 +2,10 @@
 // passphrases, copies of the state, threads. All are optional.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -11,8 +13,10 @@
 #include <vector>
 
 #include "hauberk/events.hpp"
+#include "hauberk/export.hpp"
 #include "hauberk/log.hpp"
 #include "hauberk/result.hpp"
+#include "hauberk/state_verdict.hpp"
 #include "hauberk/stream.hpp"
 #include "hauberk/types.hpp"
 
@@ -128,6 +132,16 @@ struct host {
   /// With `take_state`: `join` asks for a copy first, although it has a recovered position. It joins with
   /// that position only if no running group answers: one that died may need these data.
   bool asks_for_copy = false;
+  /// With `needs_copy`: whether the recovered state can be trusted. A group that died waits if a state that
+  /// is not verified has less than this node is known to have had.
+  state_verdict state = state_verdict::unchecked;
+  /// A number that the program raises each time it has saved its own records. The state file notes it with
+  /// each view, and when the node leaves. Records with a lower number than `noted_generation` were restored.
+  std::shared_ptr<const std::atomic<std::uint64_t>> generation{};
 };
+
+/// The `host::generation` that the state file at this path has noted; 0 if it has noted none. Nothing if the
+/// file is missing or cannot be read. Call it before `group::join`.
+[[nodiscard]] HAUBERK_API std::optional<std::uint64_t> noted_generation(const std::string& state_file);
 
 }  // namespace hauberk

@@ -14,6 +14,7 @@
 #include "api/options/values.hpp"
 #include "api/stream.hpp"
 #include "base/limits.hpp"
+#include "engine/state_file/state_file.hpp"
 
 namespace hauberk {
 namespace {
@@ -123,8 +124,8 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.takes_copies = hooks.take_state != nullptr;
   made.needs_copy = hooks.needs_copy;
   made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
-  // A server says so beside a position if that does not tell what its tables have.
-  made.has_foreign_state = hooks.has_unplaced_state && recovered && from.is_server;
+  made.verdict = hooks.state;
+  made.generation = hooks.generation;
   if (hooks.may_found && made.intent == startup::intent::bootstrap) made.intent = startup::intent::chosen;
   if (from.is_server) made.reader = replica::reader::mariadb;
   made.card = hooks.card;
@@ -137,6 +138,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.entry = {from.sockets.door, from.handshake_timeout};
   if (from.is_server && !from.arbitrator) made.data_folder = ".";  // MariaDB works in its datadir
   made.follows_timing = made.waits_for_donors = made.pages_payloads_out = from.is_server;
+  made.lets_last_member_go_on = from.is_server;
   if (from.is_server)
     made.broadcast_bytes_max =
         std::exchange(made.replication.payload_bytes_max, base::limits::payload_bytes_max);
@@ -147,6 +149,11 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.admit = admission_of(hooks);
   if (hooks.passphrase) made.common.security.passphrase = std::move(hooks.passphrase);
   return made;
+}
+
+std::optional<std::uint64_t> noted_generation(const std::string& state_file) {
+  const auto saved = engine::state_file::look(state_file, {});
+  return saved && *saved ? std::optional((*saved)->generation) : std::nullopt;
 }
 
 bool has_history_file(const config::values& from) {
@@ -167,6 +174,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
   std::optional<held_engine> guest(std::in_place, std::move(*started));
   const auto patience = std::chrono::ceil<std::chrono::milliseconds>(from.wait_prim_timeout);
   engine::donor_wishes wishes = wishes_of(hooks);
+  const bool is_unplaced = !who.has && hooks.has_unplaced_state;
+  const bool is_foreign = who.has && hooks.state == state_verdict::foreign;
   bool has_told_loss = false;
   for (int tries = 1;; ++tries) {
     auto source = (*guest)->ask_for_state(wishes, timeout, patience);
@@ -200,10 +209,9 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     replica::joining_terms terms = file.terms({.applied = at_stake,
                                                .accepted = how.accepted_history,
                                                .wants_durability = how.common.is_durable,
-                                               .is_foreign = hooks.has_unplaced_state,
+                                               .is_foreign = is_foreign || is_unplaced,
                                                .ignores_split_brain = how.ignores_split_brain,
                                                .last_message = who.last_message});
-    const bool is_unplaced = !who.has && hooks.has_unplaced_state;
     if (told && is_unplaced) guard_unplaced(terms, **told, file, how);
     if (const std::string why = told ? (*told)->refusal_for(terms, at.position) : ""; !why.empty()) {
       // Its own group may be in reach, too. Those that have failed are asked last.
@@ -213,8 +221,7 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     }
     const bool is_first_offer = told && !std::exchange(has_told_loss, true);
     if (is_first_offer && who.has)
-      tell_loss(**told, who.last_message.value_or(*who.has), file, from.is_server && hooks.has_unplaced_state,
-                words);
+      tell_loss(**told, who.last_message.value_or(*who.has), file, is_foreign, words);
     if (is_first_offer && is_unplaced) tell_unplaced_loss(**told, file, words);
     words(base::level::info, "copies " + what);
     if (hooks.before_copy) hooks.before_copy(view_at(**source), to_string(who.id));

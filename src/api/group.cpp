@@ -130,7 +130,8 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     // So does a node with a history file, which a guest does not read. If that has commits which the group
     // lacks, the refusal has to come before the copy. But only a guest guards a state whose position is not
     // known.
-    const bool shows_file_first = values.wait_prim && !hooks.has_unplaced_state && has_history_file(values);
+    const bool is_placed = !hooks.has_unplaced_state && hooks.state != state_verdict::foreign;
+    const bool shows_file_first = values.wait_prim && is_placed && has_history_file(values);
     const bool is_told = recovered || values.bootstraps() || values.arbitrator || shows_file_first;
     const bool asks_first = hooks.take_state && (hooks.asks_for_copy || (hooks.needs_copy && !is_told));
     result<recovered_position> taken =

@@ -129,8 +129,7 @@ class core final : private net::handler {
 
   /// Whether there is one.
   [[nodiscard]] result<bool> open_history_file();
-  [[nodiscard]] bool has_own_tables_on_file() const;
-  [[nodiscard]] bool has_lost_tables_since_crash() const;
+  [[nodiscard]] position_t position_of_last_run() const;
   [[nodiscard]] startup::file_facts facts_of_file() const;
   [[nodiscard]] startup::facts facts_of_start(const std::optional<recovered_position>& on_file) const;
   /// Before this node begins a new history. Returns the last position that was delivered.

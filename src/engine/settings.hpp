@@ -11,6 +11,7 @@
 
 #include "base/log.hpp"
 #include "engine/policy/policy.hpp"
+#include "hauberk/state_verdict.hpp"
 #include "mesh/mesh.hpp"
 #include "net/transport.hpp"
 #include "replica/replica.hpp"
@@ -45,9 +46,7 @@ struct node_options {
   std::uint8_t weight = 1;  ///< 0 = observer
   bool arbitrator = false;
   startup::intent intent = startup::intent::join;
-  bool has_force_option = false;   ///< also if a later line has taken it back for this run
-  bool was_stop_cut = false;       ///< so the state may rightly be older than it was at the departure
-  bool is_state_put_back = false;  ///< it is from before the last run
+  bool has_force_option = false;              ///< also if a later line has taken it back for this run
   std::vector<std::string> expected_members;  ///< of a new group, which the first one begins
   bool is_restored = false;  ///< with a bootstrap: the history file may have more than the state should
   bool overrules = true;     ///< likewise: see `identity::overrules`
@@ -85,10 +84,18 @@ struct settings : node_options {
   bool needs_copy = false;                 ///< with nothing recovered it joins by a copy of the state alone
   bool has_unplaced_state = false;         ///< see `host::has_unplaced_state`
   bool pages_payloads_out = false;         ///< see `page_out`; then a broadcast may wait for the disk
-  bool has_foreign_state = false;          ///< see `identity::has_foreign_state`
-  std::string history_file;                ///< empty = history is kept in memory alone
-  std::string data_folder;                 ///< of a database; empty = none is known
-  bool is_guest = false;                   ///< has links, for streams, and no application
+  bool lets_last_member_go_on = false;     ///< see `identity`
+  state_verdict verdict = state_verdict::unchecked;  ///< of the state at the start
+  /// The program compares its state with records of its own, as a database does.
+  [[nodiscard]] bool checks_state() const { return verdict != state_verdict::unchecked; }
+  /// A copy that was just taken is as good as a verified state.
+  [[nodiscard]] bool is_verified() const {
+    return verdict == state_verdict::verified || (checks_state() && copied_in);
+  }
+  std::shared_ptr<const std::atomic<std::uint64_t>> generation;  ///< see `host::generation`; may be null
+  std::string history_file;                                      ///< empty = history is kept in memory alone
+  std::string data_folder;                                       ///< of a database; empty = none is known
+  bool is_guest = false;  ///< has links, for streams, and no application
   /// A guest that joins, as `arbitrator`, so that its history file counts meanwhile (DURABLE 13).
   bool stands_in = false;
   std::optional<recovered_position> guest_has;  ///< the state that a guest has, and wants a newer one for

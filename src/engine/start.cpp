@@ -142,18 +142,21 @@ result<void> core::start() {
   identity.takes_copies = settings_.takes_copies;
   identity.has_unplaced_state = identity.needs_copy && settings_.has_unplaced_state;
   identity.log_reader = settings_.reader;
-  identity.lets_last_member_go_on = settings_.reader == replica::reader::mariadb;
+  identity.lets_last_member_go_on = settings_.lets_last_member_go_on;
   identity.accepted_history = settings_.accepted_history;
   identity.guards_state = settings_.guards_state();
   identity.ignores_split_brain = settings_.ignores_split_brain;
-  identity.has_to_prove_line = settings_.reader == replica::reader::mariadb && !settings_.copied_in;
   const startup::past before = kept_.past();
+  const bool is_copy = settings_.copied_in.has_value();
+  identity.has_to_prove_line = settings_.checks_state() && !is_copy;
   // After a crash the state file has no position to compare with.
-  identity.has_other_state =
-      before.left_at.history.is_nil()
-          ? settings_.is_state_put_back
-          : !settings_.was_stop_cut && settings_.recovered && !before.is_all_in(*settings_.recovered);
-  identity.has_foreign_state = settings_.has_foreign_state && !settings_.copied_in && !settings_.arbitrator;
+  const bool is_as_it_left =
+      !before.left_at.history.is_nil() && settings_.recovered && before.is_all_in(*settings_.recovered);
+  identity.has_other_state = !settings_.is_verified() && !is_as_it_left;
+  const bool has_own_state = settings_.recovered && !is_copy && !settings_.arbitrator;
+  identity.has_foreign_state = has_own_state && settings_.verdict == state_verdict::foreign;
+  identity.is_unverified =
+      identity.has_foreign_state || (has_own_state && settings_.verdict == state_verdict::unverified);
   const bool is_new_restore = settings_.is_restored && !kept_.saved().had_restored_option;
   const bool repeats_force = settings_.intent == startup::intent::force && kept_.saved().had_force_option;
   identity.overrules = settings_.overrules && (!repeats_force || is_new_restore);
@@ -164,16 +167,7 @@ result<void> core::start() {
   const result<bool> has_file = open_history_file();
   if (!has_file) return has_file.error();
   identity.has_left_last = identity.needs_copy && kept_.saved().is_safe && !settings_.bootstraps();
-  // Other programs may rightly come back with less, and a service without a state has advice of its own.
-  const bool keeps_what_it_applies = settings_.reader == replica::reader::mariadb ||
-                                     (settings_.takes_copies && !settings_.needs_copy && settings_.recovered);
-  if (keeps_what_it_applies && kept_.saved().is_safe && !settings_.was_stop_cut && !has_own_tables_on_file())
-    identity.left_with = kept_.saved().applied;
-  if (has_lost_tables_since_crash()) {
-    // A history file that ends before the last view is damaged or replaced, and says too little.
-    const position_t last_view = kept_.saved().known.line.seen.position;
-    identity.left_with = past_.own.newest().position < last_view ? last_view : past_.own.last_message();
-  }
+  identity.left_with = position_of_last_run();
   if (kept_.saved().known.is_empty() && !settings_.is_guest) identity.last_filed = past_.own.last_filed();
   identity.catches_up = *has_file;
   identity.has_unread_file = has_unread_file_;
@@ -203,8 +197,8 @@ result<void> core::start() {
   const bool may_take_file = !identity.on_file.history.is_nil();
   const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;
   identity.may_bootstrap = !startup::obstacle_to_bootstrap(facts_of_start(on_file));
-  // MariaDB's provider sends messages of its own, also in a first start that is interrupted.
-  identity.has_lost_state = identity.needs_copy && settings_.reader == replica::reader::program &&
+  // A database that checks its state says itself whether it has lost one.
+  identity.has_lost_state = identity.needs_copy && !settings_.checks_state() &&
                             startup::has_lost_state(facts_of_start(std::nullopt));
   if (identity.has_lost_state) identity.filed_upto = past_.own.last_message();
   if (auto chosen = policy_.begin(identity); !chosen) return chosen;
@@ -237,22 +231,23 @@ result<void> core::start() {
   return {};
 }
 
-// A server may be killed after it has left, while it still applies. In DDL it then rightly has less than it
-// was given, and cannot replay.
-bool core::has_own_tables_on_file() const {
-  if (settings_.reader != replica::reader::mariadb || !settings_.replay || !settings_.recovered) return false;
-  return past_.own.range_around(*settings_.recovered).second >= kept_.saved().applied;
-}
+// How far the application had got, if its state may not be the one that it had then; else 0. No other node
+// need have got as far.
+position_t core::position_of_last_run() const {
+  // Other programs may rightly come back with less, and a service without a state has advice of its own.
+  const bool is_service_with_state = settings_.takes_copies && !settings_.needs_copy && settings_.recovered;
+  const bool is_suspect_database = settings_.checks_state() && !settings_.is_verified();
+  if (!is_service_with_state && !is_suspect_database) return 0;
+  if (kept_.saved().is_safe) return kept_.saved().applied;
 
-// The provider offers no replay for tables that were removed, or that may have been restored. After a crash
-// only the history file shows how far those had got, and no other server need have got as far.
-bool core::has_lost_tables_since_crash() const {
-  const bool is_server = settings_.reader == replica::reader::mariadb && !settings_.arbitrator;
-  if (!is_server || settings_.replay || settings_.copied_in || !kept_.has_crashed()) return false;
-  const bool may_be_first_start = !settings_.recovered && facts_of_start(std::nullopt).was_always_alone();
-  if (may_be_first_start) return false;
+  // After a crash of a group in memory, only the history file shows that.
   const replica::view_ptr& last = kept_.saved().known.decided;
-  return last && !last->keepers.is_on();
+  const bool has_crashed_in_memory = kept_.has_crashed() && last && !last->keepers.is_on();
+  const bool may_be_first_start = !settings_.recovered && facts_of_start(std::nullopt).was_always_alone();
+  if (!is_suspect_database || settings_.arbitrator || !has_crashed_in_memory || may_be_first_start) return 0;
+  // A history file that ends before the last view is damaged or replaced, and says too little.
+  const position_t last_view = kept_.saved().known.line.seen.position;
+  return past_.own.newest().position < last_view ? last_view : past_.own.last_message();
 }
 
 result<bool> core::open_history_file() {
@@ -304,11 +299,11 @@ startup::file_facts core::facts_of_file() const {
   std::error_code unknown;
   const bool is_apart =
       !settings_.state_dir.empty() && !std::filesystem::equivalent(folder, settings_.state_dir, unknown);
-  // A server takes clients only once its tables on the disk have the group's history. So the last run has
+  // A database takes clients only once its tables on the disk have the group's history. So the last run has
   // acknowledged nothing.
   const replica::view_ptr& last = kept_.saved().known.decided;
-  const bool has_failed_in_start = settings_.reader == replica::reader::mariadb && last &&
-                                   settings_.recovered && settings_.recovered->history != last->history &&
+  const bool has_failed_in_start = settings_.checks_state() && last && settings_.recovered &&
+                                   settings_.recovered->history != last->history &&
                                    startup::former_peers(kept_.saved().known, settings_.name).empty();
   return {.wants = settings_.intent,
           .is_durable = settings_.common.is_durable,
@@ -333,7 +328,7 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
           .time_wait = settings_.meshing.retry_max,
           .has_fixed_port = std::ranges::any_of(settings_.sockets.listen, has_port),
           .is_durable = settings_.common.is_durable,
-          .is_mariadb = settings_.reader == replica::reader::mariadb,
+          .checks_state = settings_.checks_state(),
           .is_guest = settings_.is_guest,
           .is_restored = settings_.is_restored,
           .before = kept_.past(),

@@ -58,6 +58,7 @@ struct identity {
   bool has_other_state = false;  ///< than it left with, so its state file proves nothing about that
   /// Another replication system has moved its position, which may thus be the highest and lack commits.
   bool has_foreign_state = false;
+  bool is_unverified = false;  ///< no group is re-formed from its state, unless another node has as much
   /// False: a bootstrap or force here may stem from an option that was left in, and counts as
   /// `view::is_resumed`.
   bool overrules = true;

@@ -45,7 +45,7 @@ struct facts {
   base::duration suspect_timeout{}, time_wait{};
   bool has_fixed_port = false;  ///< so others may know where to find it
   bool is_durable = false;      ///< by its options
-  bool is_mariadb = false;      ///< its operators have a file in which they say that it is `chosen`
+  bool checks_state = false;    ///< see `host::state`
   bool is_guest = false;        ///< it only stands in for a keeper that needs a copy
 
   bool is_restored = false;  ///< `pc.restored=yes`

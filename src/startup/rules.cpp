@@ -120,9 +120,9 @@ std::optional<reason> obstacle_to_bootstrap(const facts& of) {
     return reason{has_whole_history(of) ? cause::state_only_in_history : cause::state_lost};
   // START 8. The others may have gone on without it. Those of a durable group would give that up for its
   // data, which an option that is left from the first day must not bring about.
-  // A MariaDB server whose grastate.dat says safe_to_bootstrap: 0 would serve old data, which Galera refuses.
+  // A database that checks its state knows when it is the newest, and is `chosen` then.
   const bool may_be_backup = of.has_position() && !of.last_foreign_message && !of.is_keeper();
-  const bool may_have_others = (of.is_durable && !of.peers.empty()) || (of.is_mariadb && !of.is_restored);
+  const bool may_have_others = (of.is_durable && !of.peers.empty()) || (of.checks_state && !of.is_restored);
   if (before.known.is_empty() && may_be_backup && of.wants == intent::bootstrap && may_have_others)
     return reason{.is = cause::past_unknown, .at = state};
   if (before.known.is_empty()) return std::nullopt;

@@ -12,8 +12,10 @@ list(FILTER sources EXCLUDE REGEX "/src/tool/monitor/")
 file(GLOB model CONFIGURE_DEPENDS monitor/model/*.cpp)  # `status` and `doctor` use it, too
 list(APPEND sources ${model})
 # `position` foretells what a server makes of its folder, and `doctor` of its options, so they run the provider's rules.
-set(folder_rules ../wsrep/folder/folder_state.cpp ../wsrep/folder/position_file.cpp ../wsrep/os/files.cpp
-  ../wsrep/folder/hashed_file.cpp ../wsrep/certify/key_path.cpp ../wsrep/server/configuration.cpp)
+set(folder_rules folder/verdict.cpp folder/folder_facts.cpp folder/migration.cpp folder/record_file.cpp
+  folder/grastate_file.cpp folder/statement_file.cpp folder/hashed_file.cpp os/files.cpp certify/key_path.cpp
+  server/configuration.cpp)
+list(TRANSFORM folder_rules PREPEND ../wsrep/)
 set_source_files_properties(${folder_rules} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 list(APPEND sources ${folder_rules})
 add_library(hauberk_tool_parts STATIC ${sources})  # tests/tool looks at them one by one

@@ -75,6 +75,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
     node_.host.log(log_level::error, std::string("this server does not start: it ") + history_key_advice);
     return abi::node_failed;
   }
+  if (!node_.folder.is_usable() || (!is_judged_ && !judge_folder(*how, to.founds))) return abi::node_failed;
   // After a crash it would begin from nothing, and so give up its history file and what other servers have
   // beyond its tables. Otherwise these may be older ones, and a bootstrap erases the position that shows it.
   const bool lacks_position = !node_.look_at_data().here || node_.folder.has_unchecked_tables();
@@ -84,7 +85,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
     return abi::node_failed;
   }
   if (to.founds) node_.folder.trust_tables();  // the operator has given their position
-  if (!node_.folder.is_usable() || !open_health_port(*how->get("node.health_addr"))) return abi::node_failed;
+  if (!open_health_port(*how->get("node.health_addr"))) return abi::node_failed;
   exposed_history_ = exposed_history_file(node_.host, *how);
   if (!exposed_history_.empty())
     node_.host.log(
@@ -115,7 +116,7 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
         watch_for_stop(now);
         // Beside that cache, a grastate.dat that is written by hand after a crash would pass for Galera's,
         // and a second take-over would remove the history file.
-        drop_outdated_cache(node_.folder.file, cache_);
+        drop_outdated_cache(node_.folder.grastate_dat, cache_);
       });
       goes_on = stay(settings + options_.lasting(), founds, donors, now);
       now = stage::over;
@@ -196,6 +197,10 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
   hooks.may_found = plan.may_found;
   hooks.asks_for_copy = plan.asks_for_copy;
   hooks.has_unplaced_state = plan.has_unplaced_state;
+  // The state file has noted no record of an earlier release.
+  const bool is_unnoted = plan.state == state_verdict::verified && std::exchange(is_migrated_, false);
+  hooks.state = is_unnoted ? state_verdict::backup : plan.state;
+  hooks.generation = node_.folder.generation();
   hooks.admit = ask_allow_list;
   hooks.take_state = [this, &here](stream& from, const recovered_position& at) -> result<recovered_position> {
     if (!state.accept(at)) return error(errc::refused, "it keeps its own data");
@@ -232,35 +237,32 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   state.choose_donors(donors, how, hooks);
   if (plan->takes_over && founds && here) hooks.last_message = cache_.last_transaction(*here);
   std::optional<rebuilt_index> index;
-  const history_replay rebuild_and_claim = [&](const history_reader& read) {
+  const history_replay replay = [&](const history_reader& read) {
     const found_data data = node_.look_at_data();
     index = node_.ask(&stays::replays, data) ? rebuild(read, here->position, data.is_apart) : std::nullopt;
     const bool is_durable = !node_.folder.with(&folder_state::members).empty();  // then nothing is skipped
     return index && node_.ask(&stays::claims_file, data, index->may_fall_short && !is_durable);
   };
-  // Without a replay the engine knows that these may not be the tables with which this server has run.
-  const bool has_lost_its_file = found.is_apart && (found.is_file_missing || plan->has_unplaced_state);
-  // A server serves no client from the start of a copy on, and its donor had all that came before.
-  const bool has_lost_tables = !found.is_unplaced && !(found.file && found.file->is_half_copy);
-  const bool was_sound_at_stop = found.file && found.file->has_stopped && !found.file->is_in_doubt;
-  const bool has_gone_back = found.is_restored || (found.is_apart && was_sound_at_stop);
-  const bool may_be_other_tables = here ? has_lost_its_file || has_gone_back : has_lost_tables;
-  const auto replay = may_be_other_tables && !plan->may_found ? history_replay() : rebuild_and_claim;
-  if (node_.folder.is_leaving() && !may_be_other_tables) settings += "pc.stop_was_cut=yes\n";
-  if (here && node_.folder.were_put_back(*here)) settings += "pc.state_put_back=yes\n";
   const bool restores = plan->may_found && here && is_true(*how.get("pc.restored"));
-  auto prepared = restores ? node_.folder.begin_restore() : result<void>();
-  if (prepared && plan->takes_over) prepared = forget_groups(how, node_.host.folder);
+  const auto set_restoring = [this](bool is_so) {
+    return node_.folder.with([is_so](folder_state& data) { return data.set_restoring(is_so); });
+  };
+  auto prepared = plan->takes_over ? forget_groups(how, node_.host.folder) : result<void>();
+  if (prepared && restores && !set_restoring(true))
+    prepared = error(errc::bad_file, "the restore cannot begin without " + node_.folder.record.path());
   auto joined =
       prepared ? join_with_unique_name(settings, node_.host, here, hooks, replay) : prepared.error();
   // The option may only be left over, so a restore that is refused leaves the folder as it was.
   const bool is_refused =
       !joined && (joined.error().code == errc::refused || joined.error().code == errc::bad_option);
-  if (is_refused && !found.is_restoring) static_cast<void>(node_.folder.end_restore());
+  if (is_refused && !found.is_restoring) static_cast<void>(set_restoring(false));
   if (!joined && joined.error().code == errc::refused && !founds && has_bootstrap_option(how))
     joined = error(errc::refused, joined.error().text + how_to_drop_bootstrap_option);
   hooks.asks_for_copy = false;
-  if (here != found.here) hooks.has_unplaced_state = false;
+  if (here != found.here) {
+    hooks.has_unplaced_state = false;
+    hooks.state = state_verdict::verified;
+  }
   while (!joined && node_.decide(&stays::fail_to_join, joined.error())) {
     // A script has just brought these data from the cluster, which no state file says yet.
     std::string again = settings + no_bootstrap;
@@ -273,7 +275,8 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   // data replace those of all other servers, also of one that has that position.
   if (restores) {
     index.reset();
-    static_cast<void>(node_.folder.with(&folder_state::distrust));  // the first view writes the file again
+    static_cast<void>(
+        node_.folder.with(&folder_state::mark_in_doubt));  // the first view writes the file again
   }
 
   const auto in = std::make_shared<group>(std::move(*joined));
@@ -344,12 +347,12 @@ abi::status provider::disconnect() {
   if (const auto group = node_.out.to()) {
     // Without a quorum nobody can let it go: waiting for that would only hold the server up.
     const bool has_quorum = node_.out.has_quorum_to_leave();
-    node_.folder.begin_leaving();
+    node_.folder.with(&folder_state::begin_leaving);
     const auto left = group->leave(has_quorum ? 10s : 0s);
     if (!left && has_quorum) node_.host.log(log_level::warning, left.error().text);
   }
   reader_.reset();
-  drop_outdated_cache(node_.folder.file, cache_);
+  drop_outdated_cache(node_.folder.grastate_dat, cache_);
   return abi::ok;
 }
 
@@ -409,9 +412,9 @@ abi::status provider::wait_for(const abi::gtid* upto, int seconds, abi::gtid* at
       upto, seconds < 0 ? options_.read_timeout() : std::chrono::seconds(std::min(seconds, seconds_max)), at);
 }
 
-// An applier that waits for ballots needs the reader: then this waits in its place. So may the aftermath of a
-// change, and data that would be in doubt after a crash are no copy. Neither are those that need a line of
-// grastate.dat: within non-blocking DDL, or with void parts.
+// An applier that waits for ballots needs the reader: then this waits in its place. So may the cleanup after
+// DDL, and data that would be in doubt after a crash are no copy. Neither are those that need the
+// record: within non-blocking DDL, or with void parts.
 abi::seqno provider::pause() {
   for (;;) {
     node_.schema.begin_pause();  // the reader may hold the turn, and wait for room behind a held change
@@ -420,7 +423,7 @@ abi::seqno provider::pause() {
     gate::end end = gate::end::timed_out;
     while (end == gate::end::timed_out && !node_.ask(&votes::is_waited_for))
       end = node_.applied.wait(last, nullptr, os::now() + 100ms);
-    if (end == gate::end::passed && !node_.folder.await_aftermath())
+    if (end == gate::end::passed && !node_.folder.await_ddl_cleanup())
       end = node_.has_failed() ? gate::end::lost : gate::end::timed_out;
     if (end == gate::end::passed && (node_.out.changes.unended() != 0 || node_.has_void_parts())) {
       const server_life life = node_.life();

@@ -66,9 +66,10 @@ class provider {
   /// Of a stay. `out` lasts from the end of the last one until the server disconnects.
   enum class stage : std::uint8_t { joining, copying, member, out, over };
 
-  /// With the position of the tables, if the server was given none and grastate.dat has none.
-  [[nodiscard]] abi::start with_position(abi::start from);
-  void note_unchecked(const std::optional<saved_position>& saved, const abi::start& from);
+  [[nodiscard]] folder_facts gather_facts(const config& how, bool is_bootstrap) const;
+  /// At the first `connect`. False: it has logged that the disk refuses.
+  [[nodiscard]] bool judge_folder(const config& how, bool is_bootstrap);
+  void note_unread_tables(const folder_facts& facts, const data_verdict& verdict);
   void drop_exposed_history() const;
   /// One stay in the group. True: the server has left, and needs a copy.
   bool stay(std::string settings, bool founds, const donor_list& donors, std::atomic<stage>& now);
@@ -88,11 +89,13 @@ class provider {
   const certify_sizes sizes_;
   galera_cache cache_;  // before all that reads the folder: see `settle_change_over`
   os::mapped_file page_;
+  const std::optional<recovered_position> given_;  // `wsrep_start_position`
   own_recovery found_;
   node node_;
   live_options options_;
 
   mutable os::mutex coming_and_going_;
+  bool is_judged_ = false, is_migrated_ = false;
   std::optional<config> at_start_;  // what it connected with
   std::string exposed_history_;     // see `exposed_history_file`
   std::atomic<stage> after_stays_{stage::over};

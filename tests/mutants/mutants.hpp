@@ -326,12 +326,10 @@
   M(start_takes_first_answer, "lets the other side of a split brain end its start")                         \
   M(start_service_goes_on, "a service goes on without a former member that has more")                       \
   M(start_restored_is_same, "takes a restored backup for the data that others have at its position")        \
-  M(start_trusts_typed_seqno, "believes a seqno that was typed into grastate.dat")                          \
   M(start_forgets_last_data, "re-forms although the last node to leave has lost data")                      \
   M(start_trusts_option, "believes a wsrep_start_position that is left over")                               \
   M(start_from_half_copy, "bootstraps after an interrupted copy")                                           \
-  M(start_trusts_older_file, "believes an older grastate.dat after a crash during DDL")                     \
-  M(start_overlooks_lost_copy, "believes an older grastate.dat once the copy of the doubt is lost")         \
+  M(start_trusts_older_file, "believes any grastate.dat once the record is lost")                           \
   M(start_forgets_doubt, "believes a grastate.dat that was written by hand after a crash during DDL")       \
   M(start_unproven_joins, "data from behind a take-over count without a state file")                        \
   M(start_joins_empty_group, "a node in memory gives up its data for an empty group")                       \
@@ -381,7 +379,6 @@
   M(start_force_outlasts_stop, "a forced group that has resumed by itself still overrules newer data")      \
   M(start_repeats_failed_ddl, "a server that catches up runs DDL that has failed at all others")            \
   M(start_trusts_typed_change, "runs the DDL that follows a typed position without a copy")                 \
-  M(start_trusts_tidied_folder, "believes a typed grastate.dat beside its history file alone")              \
   M(start_first_force_forgotten, "a pc.bootstrap=force that has begun a service counts as new later")       \
   M(start_fetched_launch_refused, "a joiner is refused for its view number once it has fetched a launch")   \
   M(start_repeated_force_counts, "a pc.bootstrap=force that was left in overrules newer data")              \
@@ -404,7 +401,7 @@
   M(start_snapshot_in_change, "runs DDL again over tables that were restored from within it")               \
   M(start_own_consent_counts, "forces with older tables, by the safe_to_bootstrap that it has written")     \
   M(start_first_attempt_joins, "takes tables of an abandoned take-over for those of this cluster")          \
-  M(start_put_back_after_crash, "the same after a crash, if they come with their grastate.dat")             \
+  M(start_put_back_after_crash, "the same after a crash, if they come with their record")                   \
   M(durable_follower_counts, "a follower concludes that the leader's messages are stored")                  \
   M(durable_fence_at_stored, "a fence passes over what a follower may have counted")                        \
   M(durable_arbitrator_enough, "takes for stored what only arbitrators have")                               \

@@ -215,13 +215,12 @@ TEST_F(HistoryLog, PositionDoesNotCountAFileThatForceWouldSetAside) {
 
 TEST_F(HistoryLog, PositionDoesNotCountHalfACopy) {
   write_config(0);
-  std::ofstream(dir_ / "n1/grastate.dat")
-      << "version: 2.1\nuuid:    " + to_string(uuid()) + "\nseqno:   -1\n";
+  std::ofstream(dir_ / "n1/TABLES_ARE_INCOMPLETE.sst") << "";
   const said half = tool({"position", "--config", config(0), "--options", "node.profile=mariadb",
                           "--recovered", "7372739b-35e8-4e5d-8de3-30a3626db3f7:900"});
   EXPECT_EQ(half.code, 3);
   EXPECT_EQ(half.out, "");
-  EXPECT_THAT(half.err, HasSubstr("its SST was interrupted"));
+  EXPECT_THAT(half.err, HasSubstr("an SST to this server was interrupted"));
 }
 
 TEST_F(HistoryLog, PositionOfAServerInDoubtCountsItsHistoryFile) {
@@ -243,7 +242,10 @@ TEST_F(HistoryLog, PositionOfAServerInDoubtCountsItsHistoryFile) {
   };
   EXPECT_EQ(position_with("seqno:   -1\n"), whole["position"]);
   EXPECT_EQ(position_with("# in doubt: of these data\n"), whole["position"]) << "there is no DDL";
-  EXPECT_EQ(position_with("# in doubt: of these data\n# in the change at: 0\n"), whole["position"]);
+  EXPECT_THAT(tool({"position", "--config", config(0), "--options", "node.profile=mariadb", "--recovered",
+                    whole["history"].get<std::string>() + ":2"})
+                  .out,
+              HasSubstr("the tables are unverified: grastate.dat is missing, or names no cluster"));
 }
 
 TEST_F(HistoryLog, PositionEndsBeforeDamageInTheMiddleOfTheFile) {

@@ -96,7 +96,7 @@ TEST_F(ProviderLife, takes_a_copy_after_a_crash_without_a_warning) {
   start(2);
   const std::string as_it_runs = folder(1) + "/as_it_runs";
   std::filesystem::create_directory(as_it_runs);
-  const std::vector<std::string> files{"/grastate.dat", "/hauberk.doubt.gvwstate.dat",
+  const std::vector<std::string> files{"/grastate.dat", "/hauberk.record.gvwstate.dat",
                                        "/hauberk.gvwstate.dat"};
   for (const std::string& file : files) std::filesystem::copy_file(folder(1) + file, as_it_runs + file);
   // Both are cut off, so that neither takes it for a hiccup.
@@ -239,14 +239,7 @@ TEST_F(ProviderLife, all_stop_in_order_and_nobody_needs_a_copy) {
   expect_equal();
   const int copies = at(0).copies_taken + at(1).copies_taken + at(2).copies_taken;
   for (const std::size_t one : {1U, 0U, 2U}) at(one).stop();
-  // As with Galera, the seqno counts the views that a server has seen. With this number they join.
-  const auto last_message = [&](std::size_t which) {
-    const std::string text = saved(which), comment = "# last message:", seqno = "seqno:";
-    const std::string& key = text.find(comment) != std::string::npos ? comment : seqno;
-    return std::stoull(text.substr(text.find(key) + key.size()));
-  };
-  EXPECT_EQ(last_message(0), last_message(1));
-  EXPECT_EQ(last_message(0), last_message(2));
+  EXPECT_NE(saved(1), saved(0)) << "as with Galera, the seqno counts the views that a server has seen";
   ASSERT_TRUE(at(2).start(address(), true));
   for (const std::size_t one : {0U, 1U}) ASSERT_TRUE(at(one).start(address(), false));
   EXPECT_EQ(at(0).copies_taken + at(1).copies_taken + at(2).copies_taken, copies);
@@ -297,7 +290,7 @@ TEST_F(ProviderLife, a_stale_position_in_the_file_applies_nothing_twice) {
   ASSERT_TRUE(at(1).start(address(), false, &here));
   expect_equal();
   EXPECT_EQ(at(1).row(1), 2);
-  EXPECT_EQ(at(1).copies_taken, 2) << "nothing tells that the tables have gone on in this cluster";
+  EXPECT_EQ(at(1).copies_taken, 1) << "the record has the position";
 }
 
 TEST_F(ProviderLife, does_not_join_if_its_position_cannot_be_kept) {

@@ -301,22 +301,6 @@ section membership_options() {
        .manual = "At a node that bootstraps: its state is a [restored "
                  "backup](../durability.md#restore-a-backup), so "
                  "the newer messages of its history file are not delivered again."},
-      {.key = "pc.stop_was_cut",
-       .type = option_type::boolean,
-       .fallback = "no",
-       .allowed = yes_or_no,
-       .apply = boolean_at([](draft& v) { return &v.was_stop_cut; }),
-       .meaning = "the last run ended after it had left, and before it had saved its state",
-       .manual = "The last run ended after it had left the group, and before it had saved its state. So an "
-                 "older state does not count as a restored one. The MariaDB provider sets this by itself."},
-      {.key = "pc.state_put_back",
-       .type = option_type::boolean,
-       .fallback = "no",
-       .allowed = yes_or_no,
-       .apply = boolean_at([](draft& v) { return &v.is_state_put_back; }),
-       .meaning = "the state is from before the last run",
-       .manual = "The state is from before the last run, so the state file does not show where it came from. "
-                 "The MariaDB provider sets this by itself."},
       {.key = "pc.overrule",
        .type = option_type::boolean,
        .fallback = "yes",

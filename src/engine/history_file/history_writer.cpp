@@ -226,8 +226,7 @@ void history_writer::tell_gap(position_t next) {
 // Nothing shows whether the tables of that one had more before. A service without its copy has acknowledged
 // nothing.
 bool history_writer::counts_in_memory(const replica::view& by, position_t shared) const {
-  const bool is_server = settings_.reader == replica::reader::mariadb;
-  const bool awaits_copy = settings_.needs_copy && !is_server && !settings_.copied_in;
+  const bool awaits_copy = settings_.needs_copy && !settings_.checks_state() && !settings_.copied_in;
   return keeps_data(settings_) && (!awaits_copy || by.may_be_chosen_at(shared));
 }
 

@@ -76,6 +76,7 @@ void kept_state::save_views(replica::persist what, const guard& by) {
   saved_.had_restored_option = settings_.is_restored;
   saved_.had_force_option = settings_.has_force_option;
   saved_.history_file = history_file_;
+  if (settings_.generation) saved_.generation = *settings_.generation;
   forget_departure();
   keep_anchors(by);
   newest_ = what.number;
@@ -129,6 +130,7 @@ result<void> kept_state::save_departure(const uuid& process, const recovered_pos
                                         position_t applied) {
   const replica::record& known = saved_.known;
   if (!writer_ || known.seat().process != process) return {};
+  if (settings_.generation) saved_.generation = *settings_.generation;
   saved_.left_at = delivered;
   saved_.last_message = last_message_;
   saved_.applied = std::min(applied, last_message_);

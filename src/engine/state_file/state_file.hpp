@@ -47,6 +47,7 @@ struct saved_state {
   /// The application has passed or asked for its position in some run. If it starts without one, it has lost
   /// its state, and must not miss a message.
   bool keeps_position = false;
+  std::uint64_t generation = 0;  ///< see `host::generation`
 
   bool operator==(const saved_state&) const = default;
 };
@@ -58,7 +59,7 @@ class state_file {
   static result<state_file> open(const std::string& path, const base::logger& log);
 
   /// What the file says to the node `name`, which may be running; nothing when it says nothing, or is another
-  /// node's. Changes nothing. Errors: bad_file.
+  /// node's. With an empty name it may be any node's. Changes nothing. Errors: bad_file.
   static result<std::optional<saved_state>> look(const std::string& path, const std::string& name);
 
   state_file(state_file&& other) noexcept;

@@ -233,6 +233,7 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "restored_option") return from.read(what.had_restored_option);
   if (key == "force_option") return from.read(what.had_force_option);
   if (key == "keeps_position") return from.read(what.keeps_position);
+  if (key == "generation") return from.read(what.generation);
   if (key == "left_at") return from.read(what.left_at);
   if (key == "last_message") return from.read(what.last_message);
   if (key == "applied") return from.read(what.applied);
@@ -284,6 +285,7 @@ std::string state_text(const state_slot& from) {
   if (from.what.applied != 0) to.line("applied", from.what.applied);
   if (from.what.had_restored_option) to.line("restored_option", 1);
   if (from.what.had_force_option) to.line("force_option", 1);
+  if (from.what.generation != 0) to.line("generation", from.what.generation);
   if (from.what.keeps_position) to.line("keeps_position", 1);
   if (const std::string& path = from.what.history_file;
       !path.empty() && path.size() <= history_path_bytes_max)

@@ -116,8 +116,8 @@ refounding::decision refounding::consider() {
   if (founder == nullptr) say_waiting(those.lacking_founder());
   const bool is_mine = founder != nullptr && founder->process == my_.self.process;
   // Up to their end the files lead the others on, and such a founder takes a copy from them.
-  if (is_mine && my_.has_foreign_state() && those.ahead() != nullptr) {
-    out_.say_often("does not re-form its durable group: " + needs_choice_of_data());
+  if (is_mine && my_.is_unverified() && those.ahead() != nullptr) {
+    out_.say_often("does not re-form its durable group: " + needs_choice_of_data(my_.identity.log_reader));
     return {.is_durable = true};
   }
   if (is_mine) return {.is_durable = true, .founds = lead(those)};

@@ -93,10 +93,12 @@ std::string needs_position(std::string_view node) {
       node);
 }
 
-std::string needs_choice_of_data() {
-  return "this server has the highest position, but Galera has run on its tables, or they were replaced. So "
-         "they may lack transactions that the others have. Decide which data are the newest, then " +
-         words_for(advice::force_newest, reader::mariadb);
+std::string needs_choice_of_data(reader of) {
+  return "this node has the highest position, but its data are unverified, so they may lack transactions "
+         "that "
+         "the others have. An earlier line of its log says why. Put the newest ones back if you have them, "
+         "with the files that were beside them. Or decide which data are the newest, then " +
+         words_for(advice::force_newest, of);
 }
 
 std::string last_resort(reader of) {

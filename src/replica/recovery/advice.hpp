@@ -42,8 +42,8 @@ enum class advice : std::uint8_t {
 [[nodiscard]] std::string needs_snapshot(std::string_view node, std::string_view donor);
 /// For a node with `host::has_unplaced_state`.
 [[nodiscard]] std::string needs_position(std::string_view node);
-/// For a MariaDB server with `identity::has_foreign_state` that would found the group.
-[[nodiscard]] std::string needs_choice_of_data();
+/// For a node with `identity::is_unverified` that would found the group.
+[[nodiscard]] std::string needs_choice_of_data(reader of);
 /// The sentence that ends the line of a node that waits for others.
 [[nodiscard]] std::string last_resort(reader of);
 /// The same for a node that cannot open its history file.

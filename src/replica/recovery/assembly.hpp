@@ -88,6 +88,9 @@ class assembly {
   /// What its application recovered, as far as the history that is to go on shares it.
   [[nodiscard]] position_t brings(const one& c) const;
 
+  /// No other node in reach has as much as the founder.
+  [[nodiscard]] bool is_founder_ahead_of_all() const;
+
  private:
   struct needed {
     member who;

@@ -194,6 +194,11 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   return text.empty() && !has_position ? nobody_has_position : text;
 }
 
+bool assembly::is_founder_ahead_of_all() const {
+  const position_t most = has(*find_process(all_, founder_));
+  return std::ranges::none_of(all_, [&](const one& c) { return c.process != founder_ && has(c) >= most; });
+}
+
 // The others had left before, so its tables or its snapshot were the only ones with the newest commits.
 std::string assembly::lost_data() const {
   const position_t most = has(*std::ranges::max_element(all_, {}, [this](const one& c) { return has(c); }));

@@ -152,8 +152,7 @@ std::optional<reform_plan> reforming::make_plan() {
     out_.say_often(waits + why + last_resort_at(my_));
     return std::nullopt;
   }
-  if (const std::string why = obstacle_to_founding(those);
-      !why.empty() && those.founder() == my_.self.process) {
+  if (const std::string why = obstacle_to_founding(those); !why.empty()) {
     out_.say_often(waits + why);
     return std::nullopt;
   }
@@ -237,8 +236,9 @@ std::vector<std::string> reforming::witnesses_of(const view& last) const {
 
 // What only this node knows, and so no claim says.
 std::string reforming::obstacle_to_founding(const assembly& those) const {
-  if (!my_.is_joiner()) return {};
-  if (my_.has_foreign_state()) return needs_choice_of_data();
+  if (!my_.is_joiner() || those.founder() != my_.self.process) return {};
+  if (my_.is_unverified() && those.is_founder_ahead_of_all())
+    return needs_choice_of_data(my_.identity.log_reader);
   // No file that can be read has more than this node's state, so its own may be the only one that has.
   if (my_.identity.has_unread_file)
     return std::string("the history file of this node may have the newest commits") + how_to_read_file;

@@ -131,7 +131,7 @@ struct member_state : role_state, log_state {
   [[nodiscard]] bool in_history() const { return !history.id.is_nil(); }
   [[nodiscard]] uuid spoken_history() const { return is_joiner() ? uuid{} : history.id; }
   /// Until a group has accepted that state.
-  [[nodiscard]] bool has_foreign_state() const { return identity.has_foreign_state && !primary.told_view; }
+  [[nodiscard]] bool is_unverified() const { return identity.is_unverified && !primary.told_view; }
   [[nodiscard]] bool is_member() const { return is_in_newest(self); }
   [[nodiscard]] position_t committed() const { return progress.committed(); }
   /// What others can rely on if this process dies: held, and recorded. What is committed is in enough files

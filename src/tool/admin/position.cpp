@@ -60,7 +60,7 @@ recovered_position position_of_snapshot(const config& options) {
 
 /// Where a start would get with that state. `line` is the newest view that the node knows; null without one.
 recovered_position end_from(const recovered_position& state, const history::ring& all,
-                            const replica::view* line, const std::optional<server_replay>& server) {
+                            const replica::view* line, const std::optional<server_folder>& server) {
   const recovered_position end{all.history(), all.last()};
   if (state.history.is_nil()) return end;
   if (line == nullptr || !line->goes_on_from(state.history)) return state;
@@ -85,7 +85,7 @@ result<startup::past> read_past(const config& options) {
 
 /// As `end_from`, for a start by force. That first judges the history file by the state file (START 2).
 recovered_position end_of_force(startup::file_facts facts, const std::string& name, const history::ring& all,
-                                const replica::file_state& kept, const std::optional<server_replay>& server) {
+                                const replica::file_state& kept, const std::optional<server_folder>& server) {
   const recovered_position left_at = facts.before.left_at, state = facts.state;
   const bool ends_where_it_left = !left_at.history.is_nil() && kept.id.is_nil();
   facts.end = all.last();
@@ -103,7 +103,7 @@ recovered_position end_of_force(startup::file_facts facts, const std::string& na
 }
 
 result<reach> read_reach(const std::string& path, const config& options, const startup::file_facts& facts,
-                         const std::optional<server_replay>& server) {
+                         const std::optional<server_folder>& server) {
   const auto disk = open_unlocked(path, *options.get("gcache.encryption_key_file"));
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
@@ -147,12 +147,29 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
                       "service logs at its start\n");
 }
 
-void print_restore(const config& options) {
+std::string obstacle_to_position(const server_folder& server, bool knows_tables) {
+  const wsrep::data_verdict& verdict = server.verdict();
+  const bool has_reason = verdict.because != wsrep::data_verdict::cause::none;
+  if (verdict.is == wsrep::data_verdict::kind::empty && (knows_tables || has_reason))
+    return "this server has no data of the cluster: " +
+           (has_reason ? verdict.reason() : "the tables have no position, or grastate.dat names no cluster") +
+           ". Choose another server";
+  if (knows_tables || (verdict.is != wsrep::data_verdict::kind::empty && !server.ends_before_ddl()))
+    return {};
+  return (verdict.is == wsrep::data_verdict::kind::empty ? "grastate.dat is missing, or names no cluster"
+                                                         : verdict.reason()) +
+         ", so only a part of the history file counts: add --recovered with the position that mariadbd "
+         "--wsrep-recover prints";
+}
+
+void print_notes(const config& options, const std::optional<server_folder>& server) {
+  if (server && server->verdict().is == wsrep::data_verdict::kind::unverified)
+    std::cout << "note      the tables are unverified: " << server->verdict().reason() << "\n";
   if (*options.get("pc.restored") == "yes")
     std::cout
         << "note      with pc.restored=yes a bootstrap does not apply the history file: remove that option, "
            "unless the data are a backup\n";
-  if (has_unfinished_restore(*options.get("node.state_dir")))
+  if (server && server->is_restoring())
     std::cout << "note      a restore has begun at this server, and has not finished\n";
 }
 
@@ -172,20 +189,11 @@ int run_position(const position_request& what) {
   const bool is_server = *options->get("node.profile") == "mariadb";
   if (is_server) folder = *options->get("node.state_dir") / folder;  // it works in its data directory
   if (!is_server && what.recovered.empty()) state = position_of_snapshot(*options);
-  if (is_server && has_void_data(*options->get("node.state_dir")))
-    return words.said(
-        bad_material,
-        "this server has no data of the cluster, whatever position its tables name: its SST was interrupted, "
-        "or its data differ from the others', or it has never joined. Choose another server");
-  std::optional<server_replay> server;
-  if (is_server) server = server_replay::of(*options->get("node.state_dir"), *state);
-  if (server && server->ends_before_change && what.recovered.empty())
-    return words.said(bad_material,
-                      "grastate.dat is missing or says that the data are in doubt, as after a crash during "
-                      "DDL, so only a part of the history file counts: add --recovered with the position "
-                      "that mariadbd --wsrep-recover prints");
-  if (is_server && !what.recovered.empty() && state->history.is_nil())
-    return words.said(bad_material, "the tables have no position, so this server has no data of the cluster");
+  std::optional<server_folder> server;
+  if (is_server) server.emplace(*options, what.recovered.empty() ? std::nullopt : state, true);
+  if (const std::string why = server ? obstacle_to_position(*server, !what.recovered.empty()) : "";
+      !why.empty())
+    return words.said(bad_material, why);
   const auto before = read_past(*options);
   if (!before) return words.said(bad_material, before.error().text);
   std::error_code unknown;
@@ -209,7 +217,7 @@ int run_position(const position_request& what) {
               << "\n";
   else
     print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era, is_server);
-  if (!what.json) print_restore(*options);
+  if (!what.json) print_notes(*options, server);
   if (!what.json && found->at.position < state->position)
     std::cout
         << "note      the data go on to position " << state->position

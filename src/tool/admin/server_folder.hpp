@@ -1,26 +1,31 @@
-// What a stopped MariaDB server would make of its data directory at a bootstrap. The rules are those of the
-// provider (src/wsrep/recovery.md).
+// What a stopped MariaDB server would make of its data directory. The verdict is that of the provider
+// (src/wsrep/recovery.md).
 #pragma once
 
-#include <filesystem>
+#include <optional>
 
+#include "hauberk/config.hpp"
 #include "history/ring.hpp"
+#include "wsrep/folder/verdict.hpp"
 
 namespace hauberk::tool {
 
-/// Its tables are no data of the cluster, whatever position they name.
-[[nodiscard]] bool has_void_data(const std::filesystem::path& data);
-[[nodiscard]] bool has_unfinished_restore(const std::filesystem::path& data);
+class server_folder {
+ public:
+  /// `tables`: their position, if it is known. `is_bootstrap`: with `safe_to_bootstrap: 1`.
+  server_folder(const config& options, const std::optional<recovered_position>& tables, bool is_bootstrap);
 
-/// How much of its history file it applies.
-struct server_replay {
-  bool ends_before_change = false;    ///< it may have crashed in the first change of the schema there
-  bool may_have_next_change = false;  ///< the same, if no transaction precedes that change
-  position_t checkpoint_at = 0;       ///< 0: it has none
-
-  [[nodiscard]] static server_replay of(const std::filesystem::path& data, recovered_position tables);
-  /// The last position to which that file takes these tables. It has entries after them.
+  [[nodiscard]] const wsrep::data_verdict& verdict() const { return verdict_; }
+  [[nodiscard]] bool is_restoring() const { return record_.is_restoring; }
+  /// It may have crashed in the first DDL that its history file has after the tables.
+  [[nodiscard]] bool ends_before_ddl() const;
+  /// The last position to which that file takes these tables at a bootstrap. It has entries after them.
   [[nodiscard]] position_t end_of(const history::ring& all, position_t tables) const;
+
+ private:
+  wsrep::data_verdict verdict_;
+  wsrep::node_record record_;
+  position_t checkpoint_at_ = 0;  // 0: it has none
 };
 
 }  // namespace hauberk::tool

@@ -4,6 +4,7 @@
 #include "tool/doctor/doctor.hpp"
 
 #include <sys/timex.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -21,6 +22,7 @@
 #include "inspection/examine.hpp"
 #include "link/greeting.hpp"
 #include "tool/admin/absent_peers.hpp"
+#include "tool/admin/server_folder.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
@@ -211,6 +213,15 @@ void examine_history(const config::values& values, report& into) {
   if (values.encryption.is_on)
     into.add(report::here,
              {grade::good, "history", {}, "encrypted with the key in " + values.encryption.key_file});
+}
+
+// Without the position of the tables, only what the other files show is found.
+void examine_data_folder(const config& options, report& into) {
+  const wsrep::data_verdict verdict = server_folder(options, std::nullopt, false).verdict();
+  if (verdict.is != wsrep::data_verdict::kind::unverified) return;
+  into.add(report::here, {grade::warning, "data directory", "files that fit together", verdict.reason(),
+                          "put the right files back, or let this server take an SST at its next start",
+                          "the tables of this server are unverified"});
 }
 
 void examine_here(const config& options, const own_policy& by, std::int64_t now, report& into) {
@@ -448,6 +459,9 @@ int run_doctor(const doctor_request& what) {
   examine_running(*options, node, server, all);
   const bool is_running = node.is == running_node::state::answered;
   if (is_running) all.note_answer();
+  const bool can_read_folder = ::access(values.state_dir.c_str(), W_OK) == 0;  // as root, or as the server
+  if (!is_running && values.is_server && !values.arbitrator && can_read_folder)
+    examine_data_folder(*options, all);
   if (is_running && !server.all.empty()) examine_tables_of(server, all);
   if (!by.problem) {
     const engine::group_timing timing = by.common.timing;

@@ -182,6 +182,9 @@ void sequencer::find_way_out() {
   const position_t next = last_ + 1;
   way_out way = others_.decide(next, is_apart_);
   std::optional<position_t> from = void_from();
+  const bool is_to_go_on_unverified =
+      way.what == way_out::kind::skip && !to_.is_chosen() && to_.is_unverified();
+  if (is_to_go_on_unverified) way = {way_out::kind::wait_away, "a server with verified tables"};
   const bool may_skip_unjudged = to_.is_chosen() || !to_.keeps_history();
   if (way.what == way_out::kind::skip && !from && may_skip_unjudged) from = next;
   const bool is_unjudged = way.what == way_out::kind::skip && !from;
@@ -200,7 +203,7 @@ void sequencer::find_way_out() {
     if (std::exchange(awaited_, way) == way) return;
     const std::string step =
         is_unjudged
-            ? ". None that runs can, as after a crash if grastate.dat was replaced. Start any that is down"
+            ? ". None that runs can. Start any that is down"
             : ", whose data may be newer: start it if it is down, or put back its files if it has lost them";
     to_.tell_wait(lack + ". This server waits for " + way.whom + step +
                   (way.may_be_renamed

@@ -66,6 +66,8 @@ class sequence_taker {
   }
   /// An operator has said that no other server has more.
   [[nodiscard]] virtual bool is_chosen() const { return false; }
+  /// The group goes on from the data of this server only if it is chosen.
+  [[nodiscard]] virtual bool is_unverified() const { return false; }
   /// False: that choice must not cost another server its data (`pc.overrule=no`).
   [[nodiscard]] virtual bool may_overrule() const { return true; }
   /// The group has only just begun: servers that have waited for it may not be in yet.

@@ -10,7 +10,7 @@
 
 #include "hauberk/events.hpp"
 #include "proto/wsrep.pb.h"
-#include "wsrep/folder/folder_state.hpp"
+#include "wsrep/folder/node_record.hpp"
 
 namespace hauberk::wsrep {
 

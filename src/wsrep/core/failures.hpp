@@ -28,7 +28,7 @@ class failures {
   /// Most servers have other data: it takes a copy when it is started again. It says so once its file does,
   /// since operators restart it at that word.
   void fail_for_good(const std::string& why) {
-    common_.add(effect::keep{[](folder_state& data) { return data.spoil(); }});
+    common_.add(effect::keep{[](folder_state& data) { return data.mark_inconsistent(); }});
     common_.add(effect::order::say_inconsistent);
     if (common_.change(&server_life::fail, false))
       give_up(why + (common_.life().must_restart()

@@ -8,13 +8,22 @@
 namespace hauberk::wsrep {
 namespace {
 
-std::string words_for_unfinished_restore() {
-  return std::string(
-             "a bootstrap with pc.restored=yes has begun at this server, and has not finished. To restore "
-             "these data, stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat if "
-             "that file exists, and repeat that bootstrap. To give them up, first get the other servers "
-             "running without this one. Then remove grastate.dat and ") +
-         restore_mark_name + " here, and start this server";
+constexpr const char* unfinished_restore =
+    "a bootstrap with pc.restored=yes has begun at this server, and has not finished. To restore these data, "
+    "stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat if that file exists, and "
+    "repeat that bootstrap. To give them up, first get the other servers running without this one. Then "
+    "remove grastate.dat and hauberk.record.gvwstate.dat here, and start this server";
+
+/// The library needs fewer cases than the log does. An operator who has chosen the tables vouches for them.
+state_verdict verdict_for_library(const data_verdict& verdict, bool is_chosen) {
+  using cause = data_verdict::cause;
+  if (verdict.because == cause::from_galera) return state_verdict::foreign;
+  if (verdict.because == cause::backup) return state_verdict::backup;
+  if (verdict.because == cause::incomplete_sst) return state_verdict::verified;  // its donor had all commits
+  if (verdict.is == data_verdict::kind::empty) return state_verdict::lost;
+  if (verdict.is != data_verdict::kind::unverified) return state_verdict::verified;
+  if (is_chosen) return state_verdict::backup;
+  return verdict.because == cause::foreign_commits ? state_verdict::foreign : state_verdict::unverified;
 }
 
 }  // namespace
@@ -43,32 +52,38 @@ bool stays::can_refill(const found_data& data) const {
 
 // ---- the way in ----
 
+std::optional<std::string> stays::obstacle_to_start(const found_data& data) const {
+  // Its tables may open and look well, and all other servers would take a copy of them.
+  if (way_ == way::founding && data.verdict.because == data_verdict::cause::incomplete_sst)
+    return "the bootstrap is refused: " + data.verdict.reason() +
+           ", whatever position they name. Bootstrap at another server, and start this one as usual. Only if "
+           "no other server and no backup has data, remove hauberk.record.gvwstate.dat, " +
+           sst_mark_name + " and " + script_mark_name +
+           " from the datadir, bootstrap here again, and check all tables";
+  if (stay_.may_found) return std::nullopt;
+  // The tables still have their old position, so those of any other server would pass for the same or newer.
+  if (data.is_restoring) return unfinished_restore;
+  if (way_ != way::founding) return std::nullopt;
+  if (data.verdict.because == data_verdict::cause::from_galera)
+    return "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its "
+           "Galera "
+           "cluster, or all were killed, and others may have newer data. Start the server whose " +
+           path_ +
+           " says safe_to_bootstrap: 1 with --wsrep-new-cluster. If none does, write that line at the "
+           "server with the highest position (mariadbd --wsrep-recover shows it)";
+  if (data.verdict.is == data_verdict::kind::unverified)
+    return "It may not be safe to bootstrap the cluster from this node: the bootstrap is refused: " +
+           data.verdict.reason() +
+           ". Start this server as usual. If no other server has these data or newer ones, write "
+           "safe_to_bootstrap: 1 to " +
+           path_ + ", and bootstrap again";
+  return std::nullopt;
+}
+
 std::optional<stays::plan> stays::begin(const found_data& data) {
   stay_ = {.may_found = way_ == way::founding && is_chosen(data)};
-  // Its tables may open and look well, and all other servers would take a copy of them.
-  if (way_ == way::founding && data.file && data.file->is_half_copy) {
-    give_up(
-        std::string(
-            "the bootstrap is refused: an SST to this server was interrupted, so its data may be a mix of "
-            "old and new files, whatever position they name. Bootstrap at another server, and start this one "
-            "as "
-            "usual. Only if no other server and no backup has data, remove ") +
-        copy_mark_name + ", " + tables_mark_name + " and " + script_mark_name +
-        " from the datadir, bootstrap here again, and check all tables");
-    return std::nullopt;
-  }
-  // The tables still have their old position, so those of any other server would pass for the same or newer.
-  if (data.is_restoring && !stay_.may_found) {
-    give_up(words_for_unfinished_restore());
-    return std::nullopt;
-  }
-  if (comes_from_galera_ && way_ == way::founding && !stay_.may_found) {
-    give_up(
-        "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its Galera "
-        "cluster, or all were killed, and others may have newer data. Start the server whose " +
-        path_ +
-        " says safe_to_bootstrap: 1 with --wsrep-new-cluster. If none does, write that line at the "
-        "server with the highest position (mariadbd --wsrep-recover shows it)");
+  if (const std::optional<std::string> why = obstacle_to_start(data)) {
+    give_up(*why);
     return std::nullopt;
   }
   if (has_been_in_ && data.is_unplaced && way_ == way::joining) {  // the others may be waiting for these data
@@ -77,47 +92,38 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
         "at its next start");
     return std::nullopt;
   }
-  if (comes_from_galera_ && data.here)
+  const bool takes_over = data.verdict.because == data_verdict::cause::from_galera && !has_been_in_;
+  if (takes_over && data.here)
     common_.say(log_level::info, "takes over from Galera at position " + std::to_string(data.here->position) +
                                      " of " + to_string(data.here->history));
   const bool is_by_copy = way_ == way::by_copy;
-  // Galera may have run on these tables, and left no other trace. Whoever has chosen them vouches for them.
-  const bool is_unchosen = data.here && !stay_.may_found;
-  if (has_replaced_file_ && is_unchosen) {
-    common_.say(log_level::warning,
-                "grastate.dat was replaced after a crash, by hand or by Galera. So this server takes a copy, "
-                "unless you bootstrap here. What Galera has committed only here is lost then, and may have "
-                "been acknowledged");
-    common_.add(effect::keep{[](folder_state& folder) {
-      folder.suspect_foreign_commits();
-      return true;
-    }});
-  }
-  const bool is_foreign =
-      (comes_from_galera_ && data.here) || (is_unchosen && (has_replaced_file_ || data.has_foreign_commits));
   return plan{.may_bootstrap = !is_by_copy,
               .may_found = stay_.may_found,
               .asks_for_copy = is_by_copy,
-              .has_unplaced_state = data.is_unplaced || is_foreign,
-              .takes_over = comes_from_galera_};
+              .has_unplaced_state = data.is_unplaced,
+              .state = verdict_for_library(data.verdict, stay_.may_found),
+              .takes_over = takes_over};
 }
 
 // Operators and their tools decide that nobody has more: they write the 1 into grastate.dat, or delete it.
 // Galera leaves the 1 in a file that it marks as useless.
 bool stays::is_chosen(const found_data& data) {
-  if (data.file) return data.file->may_found && (data.file->is_own || !data.file->history.is_nil());
-  if (data.is_file_missing && data.here)
+  if (data.state)
+    return data.state->is_safe_to_bootstrap && (data.state->is_own || data.state->history != uuid());
+  if (data.here)
     common_.say(log_level::warning,
                 "Could not open state file for reading: " + path_ +
                     ": this server may begin a new cluster now, which lacks the data that "
                     "only others have");
-  return data.is_file_missing;
+  return true;
 }
 
 // Data in doubt give way to a copy, unless an operator has chosen them: then they are the best, and what the
 // history file has behind them would be lost.
 bool stays::replays(const found_data& data) const {
-  return stay_.has == copy::none && (!data.is_apart || data.is_cut_in_change || stay_.may_found);
+  const bool is_unverified = data.verdict.is == data_verdict::kind::unverified;
+  const bool can_go_on = !data.is_apart || (data.is_cut_in_change && !is_unverified);
+  return stay_.has == copy::none && data.here && (can_go_on || stay_.may_found);
 }
 
 // The script copies only the link, and InnoDB would open the old file behind it.
@@ -136,7 +142,7 @@ std::optional<std::string> stays::objection_to_copy(const recovered_position& at
            "--wsrep-on=OFF. "
            "To give them up, remove " +
            path_ + " and start it again";
-  if (data.is_restoring) return words_for_unfinished_restore();
+  if (data.is_restoring) return unfinished_restore;
   if (data.sst_method == "skip") return skip_refusal;
   return obstacle_to_copy(data.sst_method, data.link_to_table);
 }
@@ -166,7 +172,7 @@ recovered_position stays::end_copy(const recovered_position& at, const recovered
   has_dump_ = method == "mysqldump";
   common_.change(&server_life::end_taking);
   common_.add(effect::keep{[here](folder_state& data) {
-    data.end_copy(here);
+    data.end_sst(here);
     return true;
   }});
   return here;
@@ -214,7 +220,6 @@ bool stays::enter(const std::optional<recovered_position>& here, bool may_have_p
                   std::vector<std::string> members) {
   HAUBERK_ASSERT(stay_.why.empty(), "a server joins without the copy that it needs");
   const bool is_copy = stay_.has != copy::none;
-  comes_from_galera_ = has_replaced_file_ = false;
   has_been_in_ = true;
   views_.start({here, is_copy, may_have_parts, std::move(members)});
   if (common_.life().has_failed()) common_.add(effect::order::leave_group);  // then it was in none

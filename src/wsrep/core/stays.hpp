@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "hauberk/host.hpp"
 #include "hauberk/result.hpp"
 #include "wsrep/core/failures.hpp"
 #include "wsrep/core/views.hpp"
@@ -18,15 +19,12 @@ struct found_data {
   std::optional<recovered_position> here;  ///< see `folder_state`, as the next ones
   uuid history{};
   bool is_apart = false, is_cut_in_change = false, has_lone_commits = false, is_unplaced = false;
-  std::optional<saved_position> file{};  ///< grastate.dat
-  bool is_file_missing = false;
+  data_verdict verdict{};
+  bool tries_again = false, is_restoring = false;
+  std::optional<grastate> state{};  ///< nothing if grastate.dat is missing
   std::string sst_method{};
-  bool has_foreign_commits = false;
-  bool tries_again = false;     ///< see `folder_state`
-  bool is_restored = false;     ///< see `data_folder::are_restored`
   std::string link_to_table{};  ///< see `data_folder`
   bool follows_source = false;  ///< this process has been a replica of a server outside
-  bool is_restoring = false;    ///< see `restore_mark_name`
 };
 
 /// Why that method cannot give this server its tables. A server without tables learns that only from its
@@ -39,12 +37,6 @@ class stays {
   stays(common& shared, failures& failed, votes& errors, views& shown, std::string position_path)
       : common_(shared), failures_(failed), votes_(errors), views_(shown), path_(std::move(position_path)) {}
 
-  /// The server has loaded the provider. `file`: grastate.dat. `was_member`: with this provider and folder.
-  void load(const std::optional<saved_position>& file, bool has_galera_cache, bool was_member = false) {
-    const bool is_of_other_writer = file && !file->is_own;
-    comes_from_galera_ = is_of_other_writer && has_galera_cache;
-    has_replaced_file_ = is_of_other_writer && !has_galera_cache && was_member;
-  }
   /// It waits in `connect`. `founds`: --wsrep-new-cluster.
   void connect(bool founds);
   /// It disconnects, or is told to stop.
@@ -55,6 +47,7 @@ class stays {
     bool may_bootstrap = false;  ///< `pc.bootstrap` counts as it is configured
     bool may_found = false;      ///< an operator has chosen these data
     bool asks_for_copy = false, has_unplaced_state = false;
+    state_verdict state = state_verdict::lost;
     bool takes_over = false;  ///< from Galera: its group goes on, and what this provider knew of one is over
   };
   /// Nothing: it does not join.
@@ -104,6 +97,7 @@ class stays {
   /// Whether its method fills a server whose tables are open.
   [[nodiscard]] bool can_refill(const found_data& data) const;
   [[nodiscard]] bool is_chosen(const found_data& data);
+  [[nodiscard]] std::optional<std::string> obstacle_to_start(const found_data& data) const;
   void answer_connect(abi::status with);
   void give_up(const std::string& why);
   void restart(const std::string& why);
@@ -132,9 +126,7 @@ class stays {
   stay stay_;
   bool is_connecting_ = false;
   bool has_been_in_ = false, has_tried_again_ = false;
-  bool comes_from_galera_ = false;
-  bool has_replaced_file_ = false;  // grastate.dat after a crash: by hand, or by Galera
-  bool has_dump_ = false;           // the server has taken one, and has had no last view since
+  bool has_dump_ = false;  // the server has taken one, and has had no last view since
 };
 
 }  // namespace hauberk::wsrep

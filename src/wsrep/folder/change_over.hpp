@@ -3,14 +3,12 @@
 // anew.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "hauberk/config.hpp"
 #include "hauberk/result.hpp"
 #include "wsrep/folder/galera_cache.hpp"
-#include "wsrep/folder/position_file.hpp"
-#include "wsrep/server/own_recovery.hpp"
+#include "wsrep/folder/grastate_file.hpp"
 
 namespace hauberk::wsrep {
 
@@ -22,14 +20,6 @@ namespace hauberk::wsrep {
 [[nodiscard]] result<void> forget_groups(const config& how, const std::string& folder);
 
 /// If this provider has taken the data over.
-void drop_outdated_cache(const position_file& file, const galera_cache& cache);
-
-/// It shows that this provider has run on these tables, also if its other files were removed.
-[[nodiscard]] bool has_history_file(const std::string& folder);
-
-/// Of a grastate.dat that does not say where the tables were: its position counts, although it is higher.
-[[nodiscard]] bool is_rightly_ahead(const saved_position& saved, const own_recovery& found,
-                                    const std::optional<recovered_position>& given,
-                                    const galera_cache& cache);
+void drop_outdated_cache(const grastate_file& file, const galera_cache& cache);
 
 }  // namespace hauberk::wsrep

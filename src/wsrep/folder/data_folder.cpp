@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "wsrep/certify/checkpoints.hpp"
+#include "wsrep/folder/migration.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
 
@@ -19,20 +20,57 @@ std::string tables_folder_of(const server& host) {
 }  // namespace
 
 data_folder::data_folder(const server& host, std::function<void()> fail)
-    : file(host.folder, host.recovered),
+    : record(host.folder),
+      grastate_dat(host.folder),
       checkpoints(host.folder),
       statements(host.folder),
       files_of_tables(host.names, tables_folder_of(host)),
       host_(host),
       fail_(std::move(fail)),
-      state_(*this, file.load(), host.recovered, file.load_of_stop(),
-             file.load_or_copy().value_or(saved_position()).open),
       changed_files_(begin_table_sync()) {
-  if (const std::optional<table_before>& cut = state_.cut_table())
-    state_.presume(files_of_tables.effect_since(*cut, false));
-  if (file.may_hide_change(file.load()) || state_.has_older_tables()) state_.note_typed();
   // With some SST methods the server has opened its tables already, and holds their lock.
   if (!host.names.are_tables_open()) stamp_ = stamp_of_tables();
+}
+
+std::optional<data_verdict> data_folder::start(folder_facts facts, bool is_restore) {
+  const std::uint64_t new_generation = std::uint64_t{os::random_number() | 1U} << 32U;
+  const std::uint64_t first_generation =
+      facts.noted_generation != 0 ? facts.noted_generation : new_generation;
+  if (facts.is_migrated && !migrate(facts, first_generation)) return std::nullopt;
+  if (facts.record) remove_old_marks(host_.folder);
+  const data_verdict verdict = judge_data(facts);
+  if (!verdict.does_record_fit && !is_restore && !withdraw_consent(facts)) return std::nullopt;
+
+  const std::lock_guard hold(mutex_);
+  const bool has_current_record =
+      facts.record && is_current(facts.record->generation, facts.noted_generation);
+  *generation_ = has_current_record ? facts.record->generation : first_generation;
+  if (!state_.start(facts, verdict, *generation_)) return std::nullopt;
+  if (const std::optional<table_before>& cut = state_.cut_table())
+    state_.presume(files_of_tables.effect_since(*cut, false));
+  return verdict;
+}
+
+// Until grastate.dat has lost its old comments, the next start migrates again.
+bool data_folder::migrate(folder_facts& facts, std::uint64_t generation) {
+  if (!facts.record) return true;
+  facts.record->generation = generation;
+  if (!write(*facts.record)) return false;
+  if (!facts.state || !facts.state->is_own) return true;
+  if (facts.record->is_unverified) facts.state->history = uuid();
+  return write(*facts.state);
+}
+
+// The last server to stop writes safe_to_bootstrap: 1 itself. Beside other tables that must not pass for the
+// choice of an operator, which overrules all checks.
+bool data_folder::withdraw_consent(folder_facts& facts) {
+  if (!facts.record || !facts.record->rest || !std::exchange(facts.record->rest->was_last, false))
+    return true;
+  if (!facts.state || !facts.state->is_own || !std::exchange(facts.state->is_safe_to_bootstrap, false))
+    return true;
+  host_.log(log_level::warning,
+            "this server wrote safe_to_bootstrap: 1 to grastate.dat for other tables, and now sets it to 0");
+  return write(*facts.state) && write(*facts.record);
 }
 
 // Options may put the first two elsewhere.
@@ -77,7 +115,7 @@ bool data_folder::check_tables(const recovered_position& here) {
                 std::to_string(tables.position) +
                 ". It ends, and takes a copy at its next start. Remove wsrep_start_position if that is set");
   // As after a crash in DDL: without a position that is read or given, it claims nothing.
-  static_cast<void>(state_.run() && state_.distrust());
+  static_cast<void>(state_.run() && state_.mark_in_doubt());
   return false;
 }
 
@@ -130,8 +168,7 @@ bool data_folder::settle_open_change(const std::function<bool()>& write_position
 }
 
 bool data_folder::save_statement(const saved_statement& one) {
-  if (statements.save(one)) return true;
-  host_.log(log_level::error, statements.path() + " cannot be written: " + os::last_cause());
+  if (note_write(statements.save(one), statements.path())) return true;
   fail_();
   return false;
 }
@@ -140,18 +177,6 @@ bool data_folder::close_change() {
   const bool is_closed = with(&folder_state::end_closing);
   is_closed ? void(os::remove_file(statements.path())) : fail_();
   return is_closed;
-}
-
-// A crash alone leaves the statement without an open change only before it runs, or after its end is noted.
-bool data_folder::has_forgotten_statement(const recovered_position& tables) const {
-  const std::optional<saved_statement> statement = statements.load();
-  const std::optional<saved_position> saved = file.load();
-  if (!statement || !saved || !saved->is_own || saved->open || saved->says_doubt()) return false;
-  // A temporary definition counts as an effect, since the server's recovery may complete the statement.
-  if (tables.position < statement->at)
-    return statement->table && files_of_tables.effect_since(*statement->table, true) != table_effect::none;
-  const position_t noted = std::max(saved->joined_at, saved->tables.value_or(0));
-  return noted != 0 && noted < statement->at;
 }
 
 void data_folder::drop_stale_statement() {
@@ -165,61 +190,15 @@ void data_folder::dismiss_orphaned_script() const {
     static_cast<void>(os::write_file(tables_folder() + "/sst_error", ""));
 }
 
-// The tables on the disk are never behind a checkpoint, unless they were replaced.
-bool data_folder::has_checkpoint_after(const recovered_position& tables) const {
-  const std::optional<wire::Checkpoint> checkpoint = checkpoints.load();
-  return checkpoint && checkpoint->position() > tables.position;
-}
-
-// The copy that a regular stop makes of grastate.dat is gone once the server has run again.
-bool data_folder::were_put_back(const recovered_position& tables) {
-  const std::optional<saved_position> saved = file.load(), copy = file.load_of_stop();
-  const bool has_run_since_stop = saved && saved->has_stopped && (!copy || copy->tables != saved->tables);
-  return has_run_since_stop || with(&folder_state::has_older_tables) || has_checkpoint_after(tables);
-}
-
-// In memory, the history file need not reach back to such tables. A durable group notices that by itself.
-bool data_folder::are_restored(const recovered_position& tables) {
-  const bool is_durable = !with(&folder_state::members).empty();
-  return !is_durable && (with(&folder_state::has_older_tables) || has_checkpoint_after(tables));
-}
-
 void data_folder::drop_checkpoint_after(const recovered_position& tables) const {
-  if (has_checkpoint_after(tables)) os::remove_file(checkpoints.path());
+  const std::optional<wire::Checkpoint> checkpoint = checkpoints.load();
+  if (checkpoint && checkpoint->position() > tables.position) os::remove_file(checkpoints.path());
 }
-
-result<void> data_folder::begin_restore() const {
-  if (os::write_file(restore_mark(), "")) return {};
-  return error(errc::bad_file, restore_mark() + " cannot be written: " + os::last_cause());
-}
-
-bool data_folder::end_restore() const {
-  if (!is_restoring() || (os::remove_file(restore_mark()) && os::sync_volume(host_.folder))) return true;
-  host_.log(log_level::error, restore_mark() + " cannot be removed: " + os::last_cause());
-  return false;
-}
-
-bool data_folder::is_restoring() const { return !os::is_missing(restore_mark()); }
-
-// Without the mark, a crash costs at most a wait for the operator.
-void data_folder::begin_leaving() const { static_cast<void>(os::write_file(leaving_mark(), "")); }
-
-void data_folder::end_leaving() const {
-  if (is_leaving()) static_cast<void>(os::remove_file(leaving_mark()));
-}
-
-bool data_folder::is_leaving() const { return !os::is_missing(leaving_mark()); }
 
 void data_folder::expect_other_tables() {
   const std::lock_guard hold(mutex_);
   stamp_.reset();
   unchecked_at_.reset();
-}
-
-bool data_folder::are_tables_as_typed() {
-  const std::lock_guard hold(mutex_);
-  if (!state_.was_typed() || host_.names.position_in_tables == nullptr) return false;
-  return state_.are_as_typed(from_abi(host_.names.position_in_tables()).value_or(recovered_position()));
 }
 
 // MariaDB takes a table that it cannot read for one that is not there. DDL with IF EXISTS then does nothing
@@ -242,12 +221,15 @@ bool data_folder::is_usable() const {
   if (const std::optional<std::string> name = unreadable_database())
     host_.log(log_level::warning, "the folder " + *name + " in " + tables_folder() + " cannot be read" +
                                       risk + ", or move it away if it is no database");
-  if (os::is_usable(file.path())) return true;
-  host_.log(log_level::error,
-            file.path() + " cannot be written: " + os::last_cause() +
-                ". With an old position in it transactions would be applied twice. Let the server's account "
-                "read and write it, and start the server again");
-  return false;
+  return std::ranges::all_of(std::array{record.path(), grastate_dat.path()}, [this](const std::string& path) {
+    if (os::is_usable(path)) return true;
+    host_.log(
+        log_level::error,
+        path + " cannot be written: " + os::last_cause() +
+            ". With an old position in it transactions would be applied twice. Let the server's account "
+            "read and write it, and start the server again");
+    return false;
+  });
 }
 
 // Steps are counted, not the time: the whole process may stand still.
@@ -255,18 +237,18 @@ void data_folder::doubt_for_a_while(std::function<bool()> has_begun) {
   using namespace std::chrono_literals;
   const std::lock_guard hold(doubts_mutex_);
   while (!doubts_.empty() && doubts_.front().is_done()) doubts_.pop_front();
-  with(&folder_state::begin_aftermath);
+  with(&folder_state::begin_ddl_cleanup);
   doubts_.emplace_back([this, has_begun = std::move(has_begun)] {
     while (!has_begun()) os::sleep(20ms);
     for (int step = 0; step < 100; ++step) os::sleep(20ms);
-    if (!with(&folder_state::end_aftermath)) fail_();
+    if (!with(&folder_state::end_ddl_cleanup)) fail_();
   });
 }
 
-bool data_folder::await_aftermath() {
-  for (int step = 0; step < 150 && with(&folder_state::has_aftermath); ++step)
+bool data_folder::await_ddl_cleanup() {
+  for (int step = 0; step < 150 && with(&folder_state::has_ddl_cleanup); ++step)
     os::sleep(std::chrono::milliseconds(20));
-  return !with(&folder_state::has_aftermath);
+  return !with(&folder_state::has_ddl_cleanup);
 }
 
 void data_folder::save_soon(wire::Checkpoint checkpoint) {
@@ -275,7 +257,8 @@ void data_folder::save_soon(wire::Checkpoint checkpoint) {
 }
 
 void data_folder::save(const wire::Checkpoint& checkpoint) {
-  if (!sync_tables()) return fail_();
+  const auto note_position = [&](folder_state& data) { return data.note_checkpoint(checkpoint.position()); };
+  if (!sync_tables() || !with(note_position)) return fail_();
   if (checkpoints.save(checkpoint)) {
     replays_after_ = wsrep::replays_after(checkpoint);
     return;
@@ -292,10 +275,24 @@ void data_folder::await_threads() {
   saving_.reset();
 }
 
-bool data_folder::write(const saved_position& now) {
-  if (file.save(now)) return true;
-  host_.log(log_level::error, file.why_not_saved());
-  return false;
+bool data_folder::note_write(bool is_done, const std::string& path) const {
+  if (!is_done) host_.log(log_level::error, path + " cannot be written: " + os::last_cause());
+  return is_done;
+}
+
+bool data_folder::write(const node_record& next) {
+  const std::string mark = host_.folder + "/" + sst_mark_name;
+  if (next.abandoned == abandonment::incomplete_sst && !note_write(os::write_file(mark, ""), mark))
+    return false;
+  if (!note_write(record.save(next), record.path())) return false;
+  *generation_ = next.generation;
+  const bool has_ended_sst = has_begun_sst_ && next.abandoned == abandonment::none;
+  has_begun_sst_ = next.abandoned == abandonment::incomplete_sst;
+  return !has_ended_sst || note_write(os::remove_file(mark) && os::sync_volume(host_.folder), mark);
+}
+
+bool data_folder::write(const grastate& next) {
+  return note_write(grastate_dat.save(next), grastate_dat.path());
 }
 
 std::string data_folder::tables_folder() const { return tables_folder_of(host_); }

@@ -4,12 +4,13 @@
 #include <atomic>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
-#include "wsrep/folder/position_file.hpp"
+#include "wsrep/folder/record_file.hpp"
 #include "wsrep/folder/statement_file.hpp"
 #include "wsrep/folder/table_files.hpp"
 #include "wsrep/os/table_sync.hpp"
@@ -35,16 +36,11 @@ class data_folder final : private folder_disk {
   /// table.
   [[nodiscard]] bool is_usable() const;
 
-  // Around a bootstrap from a backup: see `restore_mark_name`.
-  [[nodiscard]] result<void> begin_restore() const;
-  [[nodiscard]] bool end_restore() const;
-  [[nodiscard]] bool is_restoring() const;
-
-  // The state file notes how far this server has applied when it leaves, and the tables are synced only
-  // later. After a crash in between they would pass for restored ones, so a file marks that time.
-  void begin_leaving() const;
-  void end_leaving() const;
-  [[nodiscard]] bool is_leaving() const;
+  /// Once, before the first `with`: migrates the folder of an earlier release, and judges the tables.
+  /// `is_restore`: `pc.restored=yes`. Nothing if the disk refuses.
+  [[nodiscard]] std::optional<data_verdict> start(folder_facts facts, bool is_restore);
+  /// Of the record on the disk, for the state file.
+  [[nodiscard]] std::shared_ptr<const std::atomic<std::uint64_t>> generation() const { return generation_; }
 
   /// `datadir`
   [[nodiscard]] std::string tables_folder() const;
@@ -61,7 +57,7 @@ class data_folder final : private folder_disk {
   /// the data stay in doubt until two seconds after `has_begun`.
   void doubt_for_a_while(std::function<bool()> has_begun = [] { return true; });
   /// Until there is no such doubt, for a little longer than one lasts. False: there still is.
-  [[nodiscard]] bool await_aftermath();
+  [[nodiscard]] bool await_ddl_cleanup();
   /// The server has written a position behind that checkpoint to its tables. Another thread syncs them, and
   /// then saves the checkpoint. It is dropped if the last one is still being saved.
   void save_soon(wire::Checkpoint checkpoint);
@@ -95,8 +91,6 @@ class data_folder final : private folder_disk {
   [[nodiscard]] bool save_statement(const saved_statement& one);
   /// Behind the barrier at its END. The same.
   [[nodiscard]] bool close_change();
-  /// At the start: the statement's file tells of DDL that may be half done, and grastate.dat does not.
-  [[nodiscard]] bool has_forgotten_statement(const recovered_position& tables) const;
   /// In a primary view. A copy, or a group that went on without that DDL, leaves its file behind.
   void drop_stale_statement();
   /// Once the server has opened its tables. The donor's script of a server that was killed may still wait for
@@ -104,47 +98,45 @@ class data_folder final : private folder_disk {
   void dismiss_orphaned_script() const;
   /// By a copy, which brings its own position, or by the server that has opened them.
   void expect_other_tables();
-  /// The tables are still as a grastate.dat of an operator has found them. If a change of the schema is next,
-  /// a crash may have cut it, and the files that said so are gone.
-  [[nodiscard]] bool are_tables_as_typed();
-  /// These tables, or grastate.dat with them, are from before the last run of this server.
-  [[nodiscard]] bool were_put_back(const recovered_position& tables);
-  /// In a cluster that is not durable: these tables are older than those with which the server last ran.
-  [[nodiscard]] bool are_restored(const recovered_position& tables);
   /// The server has joined with these, so a later checkpoint is of another line.
   void drop_checkpoint_after(const recovered_position& tables) const;
 
-  const position_file file;
+  const record_file record;
+  const grastate_file grastate_dat;
   const checkpoint_file checkpoints;
   const statement_file statements;
   const table_files files_of_tables;
 
  private:
-  [[nodiscard]] std::string leaving_mark() const { return host_.folder + "/hauberk.leaving.gvwstate.dat"; }
-  [[nodiscard]] std::string restore_mark() const { return host_.folder + "/" + restore_mark_name; }
+  [[nodiscard]] bool migrate(folder_facts& facts, std::uint64_t generation);
+  [[nodiscard]] bool withdraw_consent(folder_facts& facts);
+  bool note_write(bool is_done, const std::string& path) const;
   [[nodiscard]] std::optional<std::string> unreadable_database() const;
   [[nodiscard]] std::optional<std::string> unreadable_table() const;
-  bool write(const saved_position& now) override;
+  bool write(const node_record& next) override;
+  bool write(const grastate& next) override;
   bool sync() override;
   bool sync_tables() override;
   bool sync_changes() override;
   [[nodiscard]] os::table_sync begin_table_sync() const;
   bool note_sync(bool is_done, const std::string& what);
   [[nodiscard]] std::string stamp_of_tables() const;
-  [[nodiscard]] bool has_checkpoint_after(const recovered_position& tables) const;
   void save(const wire::Checkpoint& checkpoint);
 
   const server& host_;
   const std::function<void()> fail_;
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
-  folder_state state_;
+  folder_state state_{*this};
+  const std::shared_ptr<std::atomic<std::uint64_t>> generation_ =
+      std::make_shared<std::atomic<std::uint64_t>>();
   os::table_sync changed_files_;                // under `mutex_`, too
   std::optional<os::table_sync::scope> scope_;  // likewise
   std::optional<std::string> stamp_;        // of the tables, from the start until they are opened or copied
   std::optional<position_t> unchecked_at_;  // likewise
   std::atomic<position_t> replays_after_{0};
-  bool has_warned_ = false;  // of the thread that saves
+  bool has_begun_sst_ = false;  // under `mutex_`
+  bool has_warned_ = false;     // of the thread that saves
   os::mutex doubts_mutex_;
   std::deque<os::thread> doubts_;
   std::optional<os::thread> saving_;  // of the applier whose turn it is

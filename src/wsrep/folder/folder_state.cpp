@@ -3,18 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/assert.hpp"
+
 namespace hauberk::wsrep {
-namespace {
 
-std::string words_for(const recovered_position& at) {
-  return to_string(at.history) + ":" + std::to_string(at.position);
-}
-
-bool has_gone_on(const saved_position& from, const recovered_position& tables) {
-  return tables.history != from.history || tables.position > from.tables.value_or(from.position.value_or(0));
-}
-
-}  // namespace
+using data_kind = data_verdict::kind;
+using data_cause = data_verdict::cause;
 
 bool has_most(const weights& present, const weights& whole) {
   unsigned here = 0, away = 0;
@@ -22,86 +16,72 @@ bool has_most(const weights& present, const weights& whole) {
   return here > away;
 }
 
-folder_state::folder_state(folder_disk& disk, const std::optional<saved_position>& saved,
-                           const std::optional<recovered_position>& recovered,
-                           const std::optional<saved_position>& at_stop,
-                           const std::optional<open_change>& open)
-    : disk_(disk), written_(saved), now_(saved.value_or(saved_position())), here_(recovered) {
-  if (!saved) now_.open = open;
-  if (saved && saved->history.is_nil()) {  // of no use, whatever the tables say
-    here_.reset();
-  } else if (saved && (recovered ? saved->before.has_value() : saved->is_typed)) {
-    // Nothing shows which of the two numbers is right, or the file's was only presumed.
-    now_.position = now_.tables = std::nullopt;
-  } else if (saved && saved->position) {
-    here_ = recovered_position{saved->history, *saved->position};
-    if (recovered) compare(*recovered);
-  } else if (!saved && at_stop && recovered && has_gone_on(*at_stop, *recovered)) {
-    note_foreign_commits(*at_stop, *recovered);
-  } else if (!saved && at_stop && recovered && recovered->position == at_stop->tables) {
-    // The others claim their last message. With the views behind it these data would seem to be newer.
-    here_ = recovered_position{recovered->history, at_stop->position.value_or(recovered->position)};
-    is_as_stopped_ = !at_stop->is_in_doubt;
+// ---- the start ----
+
+// The new generation tells this run from a backup of the last one. Galera's files stay as they are until the
+// data are taken over.
+bool folder_state::start(const folder_facts& facts, const data_verdict& verdict, std::uint64_t generation) {
+  verdict_ = verdict;
+  here_ = verdict.position;
+  written_grastate_ = facts.state;
+  is_safe_to_bootstrap_ = facts.state && facts.state->is_safe_to_bootstrap;
+  is_unplaced_ = !here_ && verdict.is != data_kind::empty;
+  is_apart_ = here_ && verdict.is != data_kind::verified;
+  if (facts.record && verdict.is != data_kind::empty) adopt(*facts.record);
+  if (!facts.state) {  // that is how an operator gives up the commits of a half
+    now_.whole.clear();
+    now_.has_lone_commits = false;
   }
-  if (!here_) now_.open.reset();
-  is_unplaced_ = !here_ && !now_.history.is_nil();
-  has_older_tables_ =
-      here_ && now_.joined_at != 0 && (here_->history != now_.history || here_->position < now_.joined_at);
-  if (is_apart_ || !now_.is_in_doubt) now_.change.reset();
-  const bool are_tables_at_change =
-      now_.before && recovered && recovered->history == now_.history &&
-      (recovered->position == now_.before->tables || recovered->position == now_.before->at);
-  if (are_tables_at_change && now_.is_in_doubt && !is_apart_) cut_table_ = now_.before;
-  was_set_back_ = now_.change == cut_change::none;
-  // Operators remove the file to get a copy. But a founder writes it only after its tables have the first
-  // view.
-  const bool is_file_removed = !saved && recovered && recovered->position != 1;
-  is_apart_ = here_ && (is_apart_ || now_.is_in_doubt || is_file_removed);
-  now_.is_own = true;
-  now_.is_typed = false;
   now_.history = here_ ? here_->history : uuid{};
-  if (here_ && now_.position && now_.tables) reached_ = {here_->history, *now_.tables};
-  may_have_earlier_parts_ = !now_.servers.empty();  // else the server is shown a view that ends them
+  now_.is_backup = now_.is_backup || (!facts.record && verdict.because != data_cause::from_galera);
+  now_.generation = generation;
+
+  const bool is_trusted = here_ && !is_unverified() && verdict.because != data_cause::from_galera;
+  if (is_trusted) return write(record_to_write());
+  written_ = facts.record;
+  // A process that was killed may not have synced it, and what this server tells others rests on it.
+  return !has_given_up() || !facts.record || disk_.write(*facts.record);
 }
 
-// The tables count more than the file. One without `tables` was written by hand, by Galera or by an older
-// version. It may be ahead of sound tables, which take no note of a refused transaction, so it raises no
-// doubt.
-void folder_state::compare(const recovered_position& recovered) {
-  const recovered_position saved{now_.history, now_.position.value_or(0)};
-  const bool is_stale = has_gone_on(now_, recovered);
-  const bool is_ahead = !is_stale && recovered.position < saved.position;
-  if (!is_stale && !is_ahead) return;
-  if (is_ahead) {
-    is_apart_ = now_.tables.has_value();
-    remark_ = "grastate.dat says that the tables were at " + words_for(saved) + ", and they are at " +
-              words_for(recovered) +
-              (is_apart_ ? ". One of them is wrong, so this server takes a copy unless no other has more"
-                         : ". This server goes on from the tables");
+void folder_state::adopt(const node_record& record) {
+  now_ = record;
+  may_have_earlier_parts_ = !record.servers.empty();  // else the server is shown a view that ends them
+  if (!here_) now_.open.reset();
+  const bool is_at_rest = verdict_.does_record_fit && record.rest && !record.before &&
+                          here_ == recovered_position{record.history, record.rest->last_message};
+  if (is_at_rest)
+    reached_ = {record.history, record.rest->tables};
+  else
+    now_.rest.reset();
+  if (!verdict_.does_record_fit) {
+    now_.lowest = 0;
+    now_.change.reset();
+  } else if (is_unverified()) {
+    if (!record.is_in_doubt && !record.open) now_.change = cut_change::none;
+  } else {
+    was_set_back_ = record.change == cut_change::none;
+    const bool are_tables_at_change =
+        record.before && here_ &&
+        (here_->position == record.before->tables || here_->position == record.before->at);
+    if (are_tables_at_change) cut_table_ = record.before;
   }
-  if (is_stale && now_.has_stopped && !now_.is_typed) {
-    is_apart_ = true;
-    remark_ = "grastate.dat says that this server was stopped at " + words_for(saved) +
-              ", and its tables are at " + words_for(recovered) +
-              ". That file was put back, or a backup was restored without InnoDB's folders "
-              "(innodb_data_home_dir). This server takes a copy unless no other has more";
-  }
-  if (is_stale && now_.is_typed) note_foreign_commits(now_, recovered);
-  here_ = recovered;
-  now_.position.reset();
 }
 
-void folder_state::note_foreign_commits(const saved_position& at_stop, const recovered_position& recovered) {
-  has_foreign_commits_ = is_apart_ = true;
-  remark_ = "this server was stopped at " + words_for({at_stop.history, at_stop.tables.value_or(0)}) +
-            ", and now its tables are at " + words_for(recovered) +
-            ": they were replaced, or Galera has run on them. It takes a copy unless you bootstrap here. "
-            "What only these tables have is lost then, and may have been acknowledged";
+bool folder_state::has_given_up() const noexcept {
+  return verdict_.because == data_cause::incomplete_sst || verdict_.because == data_cause::outvoted;
 }
 
 std::optional<cut_change> folder_state::cut_in() const {
-  if (!is_apart_ || !now_.change || !counts_on_history()) return std::nullopt;
-  return cut_change{*now_.change, now_.members};
+  if (!is_apart_ || !now_.change) return std::nullopt;
+  if (is_unverified()) return cut_change{*now_.change, {}};
+  return counts_on_history() ? std::optional(cut_change{*now_.change, now_.members}) : std::nullopt;
+}
+
+bool folder_state::rule_out_ddl() { return !std::exchange(now_.is_backup, false) || save(); }
+
+// A backup may lack grastate.dat, and that counts as the operator's choice until the server has joined.
+bool folder_state::set_restoring(bool is_so) {
+  return std::exchange(now_.is_restoring, is_so) == is_so || write(record_to_write());
 }
 
 // The server's recovery logs a statement that it completes, under a GTID that no other server has. And a
@@ -133,36 +113,72 @@ bool folder_state::confirm(bool is_as_presumed) {
   return save();
 }
 
-bool folder_state::save() {
+// ---- writing ----
+
+node_record folder_state::record_to_write() {
+  if (now_.abandoned != abandonment::none)
+    return {.generation = now_.generation, .history = {}, .abandoned = now_.abandoned};
   now_.is_in_doubt = is_apart_ || is_in_change();
-  if (is_apart_ || aftermaths_ != 0 || !is_in_change()) now_.before.reset();
+  now_.is_unverified = is_unverified();
+  if (is_apart_ || ddl_cleanups_ != 0 || !is_in_change()) now_.before.reset();
   if (!now_.is_in_doubt) now_.aborted.clear();
-  saved_position next = now_;
-  next.servers = servers_with_parts();
-  if (!next.is_in_doubt || !counts_on_history()) next.change.reset();
-  if (!next.change) next.is_change_of_source = false;
-  if (next.position) now_.joined_at = next.joined_at = 0;
-  if (is_copy_ || is_spoiled_) next = {};
-  next.is_outvoted = is_spoiled_;
-  next.is_half_copy = is_copy_;
-  if (next == written_) return true;
+  node_record record = now_;
+  record.servers = servers_with_parts();
+  if (!record.is_in_doubt || !counts_on_history()) record.change.reset();
+  if (!record.change) record.is_change_of_source = false;
+  return record;
+}
+
+// Galera believes `seqno`, and its joiners skip all that is not after the position of their tables. So it is
+// that position, and tables that need the record to go on get no UUID.
+grastate folder_state::grastate_for(const node_record& record) const {
+  if (record.abandoned != abandonment::none) return {.history = uuid()};
+  grastate state{.history = record.history, .is_safe_to_bootstrap = is_safe_to_bootstrap_};
+  if (!record.rest || !record.rest->is_stop) return state;
+  if (record.is_needed_to_go_on())
+    state.history = uuid();
+  else
+    state.seqno = record.rest->tables;
+  return state;
+}
+
+bool folder_state::write(node_record record) {
+  HAUBERK_ASSERT(record.history.is_nil() == (record.abandoned != abandonment::none),
+                 "a record has either a history, or the reason why it has none");
+  HAUBERK_ASSERT(!record.is_unverified || record.is_in_doubt, "the log continues no unverified tables");
+  if (record == written_) return true;
   written_.reset();  // a write that fails may leave anything
-  if (!disk_.write(next)) return false;
-  written_ = next;
+  record.generation = ++now_.generation;
+  if (!disk_.write(record)) return false;
+  written_ = std::move(record);
   return true;
 }
 
-bool folder_state::keep_typed(const recovered_position& upto) {
-  if (upto.history != now_.history || are_as_typed(upto)) return true;
-  now_.typed_at = upto.position;
-  return save();
+bool folder_state::write(const grastate& state) {
+  if (state == written_grastate_) return true;
+  written_grastate_.reset();
+  if (!disk_.write(state)) return false;
+  written_grastate_ = state;
+  return true;
 }
 
-bool folder_state::begin_copy() {
-  is_copy_ = true;
-  is_apart_ = is_changing_ = is_unplaced_ = is_spoiled_ = has_foreign_commits_ = was_set_back_ = false;
+// A sound record beside a grastate.dat without a UUID would look like an operator's request for an SST.
+bool folder_state::save() {
+  if (now_.history.is_nil() && now_.abandoned == abandonment::none) return true;
+  const node_record record = record_to_write();
+  const grastate state = grastate_for(record);
+  const bool lacks_uuid = !written_grastate_ || written_grastate_->history.value_or(uuid()).is_nil();
+  const bool is_sound = !record.history.is_nil() && !record.is_in_doubt;
+  return lacks_uuid && is_sound ? write(state) && write(record) : write(record) && write(state);
+}
+
+// ---- the way in ----
+
+bool folder_state::begin_sst() {
+  verdict_ = {data_kind::empty, data_cause::incomplete_sst};
+  now_ = {.generation = now_.generation, .history = {}, .abandoned = abandonment::incomplete_sst};
+  is_apart_ = is_changing_ = is_unplaced_ = was_set_back_ = has_view_ = is_safe_to_bootstrap_ = false;
   may_have_earlier_parts_ = true;
-  now_ = {};
   reached_ = {};
   cut_table_.reset();
   dropped_.clear();
@@ -171,7 +187,8 @@ bool folder_state::begin_copy() {
   return save();
 }
 
-void folder_state::end_copy(const recovered_position& at) {
+void folder_state::end_sst(const recovered_position& at) {
+  HAUBERK_ASSERT(now_.abandoned != abandonment::none, "an SST ends that has not begun");
   here_ = at;
   now_.history = at.history;
 }
@@ -179,42 +196,49 @@ void folder_state::end_copy(const recovered_position& at) {
 // A server that begins a group erases the position in its tables. What it has recovered after a crash may
 // still be in the system's cache.
 bool folder_state::open() {
-  now_.has_stopped = false;
-  // The stream brings that statement again, unless the group has given its position to something else.
+  // The log brings that statement again, unless the group has given its position to something else.
   if (now_.open && here_ && here_->position < now_.open->at) now_.open.reset();
-  if (!here_ || now_.position) return save();
-  now_.tables = now_.position = here_->position;
+  if (now_.rest) now_.rest->is_stop = false;
+  if (!here_ || now_.rest) return save();
+  now_.rest = {here_->position, here_->position};
   return disk_.sync() && save();
 }
 
 bool folder_state::run() {
-  now_.has_stopped = is_as_stopped_ = false;
-  now_.position.reset();
-  now_.tables.reset();
-  now_.may_found = false;
+  now_.rest.reset();
+  is_safe_to_bootstrap_ = false;
   return save();
 }
 
 bool folder_state::rest(position_t at) {
-  now_.tables = now_.position = at;
-  now_.has_stopped = false;
-  now_.may_found = false;
+  now_.rest = {at, at};
+  is_safe_to_bootstrap_ = false;
   return disk_.sync() && save();
 }
 
 // The scripts that copy do not wait for the disk, and for a new history the server has erased its position.
-// The tables must not fall back behind a view: this file no longer names the servers that it has removed, and
-// the history file may begin with it.
+// The tables must not fall back behind a view: the record no longer names the servers that it has removed,
+// and the history file may begin with it.
 bool folder_state::show(const uuid& history, std::vector<uuid> servers, position_t at) {
-  if (!is_copy_ && history == now_.history && !disk_.sync_tables()) return false;
-  if ((is_copy_ || history != now_.history) && !disk_.sync()) return false;
-  if (now_.joined_at == 0 || history != now_.history) now_.joined_at = at;
-  is_copy_ = is_unplaced_ = has_older_tables_ = false;
-  now_.typed_at.reset();
+  const bool ends_sst = now_.abandoned == abandonment::incomplete_sst;
+  const bool is_new_history = history != now_.history;
+  const bool is_synced = ends_sst || is_new_history ? disk_.sync() : disk_.sync_tables();
+  if (!is_synced) return false;
+  if (!std::exchange(has_view_, true) || is_new_history) now_.lowest = at;
+  if (ends_sst) now_.abandoned = abandonment::none;
+  if (!is_unverified() && !is_inconsistent()) verdict_ = {data_kind::verified};
+  is_unplaced_ = now_.is_backup = now_.is_restoring = false;
   now_.history = history;
   now_.servers = std::move(servers);
   return run();
 }
+
+bool folder_state::note_checkpoint(position_t at) {
+  now_.lowest = std::max(now_.lowest, at);
+  return save();
+}
+
+// ---- streamed transactions ----
 
 std::vector<uuid> folder_state::servers_with_parts() const {
   std::vector<uuid> all = may_have_earlier_parts_ ? now_.servers : std::vector<uuid>();
@@ -256,16 +280,21 @@ bool folder_state::forget_earlier_parts() {
   return save();
 }
 
-// Galera's file stays until the data are taken over.
+// ---- members ----
+
 bool folder_state::meet_other_server() {
-  if (!std::exchange(now_.may_found, false)) return true;
-  return (written_ && !written_->is_own) || save();
+  if (!std::exchange(is_safe_to_bootstrap_, false)) return true;
+  if (verdict_.because == data_cause::from_galera && !written_)
+    return true;  // the data are not taken over yet
+  return has_data() ? save() : write(grastate{.history = written_grastate_.value_or(grastate()).history});
 }
 
 bool folder_state::set_members(std::vector<std::string> servers) {
   now_.members = std::move(servers);
-  return now_.history.is_nil() || save();
+  return save();
 }
+
+// ---- DDL and votes ----
 
 // What lies before the change should not have to be applied again over half of it. A change does more than
 // the table's files show if it aborts streamed transactions, or moves the position of a replica.
@@ -280,7 +309,7 @@ bool folder_state::enter_change(position_t at, bool is_of_source, std::optional<
   now_.before = std::move(before);
   change_before_vote_ = is_apart_ ? now_.change : cut_change::none;
   if (!is_apart_ || now_.change) now_.change = at;
-  now_.is_change_of_source = is_of_source || (aftermaths_ != 0 && now_.is_change_of_source);
+  now_.is_change_of_source = is_of_source || (ddl_cleanups_ != 0 && now_.is_change_of_source);
   is_changing_ = true;
   return save();
 }
@@ -293,16 +322,12 @@ bool folder_state::begin_vote(position_t at) {
   return save();
 }
 
-// A disk snapshot may have been taken within that change, and be restored without this file.
-void folder_state::note_on_disk(position_t change) {
-  if (now_.joined_at != 0) now_.joined_at = std::max(now_.joined_at, change);
-}
-
+// A disk snapshot may have been taken within that change, and its tables may be restored alone.
 bool folder_state::end_change() {
   if (!is_changing_) return true;
   if (!disk_.sync_changes()) return false;
   is_changing_ = false;
-  if (now_.change && !is_apart_) note_on_disk(*now_.change);
+  if (now_.change && !is_apart_) now_.lowest = std::max(now_.lowest, *now_.change);
   return save();
 }
 
@@ -318,18 +343,18 @@ bool folder_state::pass_change_of_source() {
   return is_changing_ || !std::exchange(now_.is_change_of_source, false) || save();
 }
 
-bool folder_state::end_aftermath() {
-  if (aftermaths_ == 1 && !disk_.sync_changes()) return false;
-  --aftermaths_;
+bool folder_state::end_ddl_cleanup() {
+  if (ddl_cleanups_ == 1 && !disk_.sync_changes()) return false;
+  --ddl_cleanups_;
   return save();
 }
 
 // Where changes follow each other closely the doubt never ends. The oldest were then rolled back long ago.
-bool folder_state::note_abort(const aborted_stream& one) {
+bool folder_state::note_abort(const aborted_stream& stream) {
   constexpr std::size_t aborted_max = 4096;
-  if (std::ranges::find(now_.aborted, one) != now_.aborted.end()) return true;
+  if (std::ranges::find(now_.aborted, stream) != now_.aborted.end()) return true;
   if (now_.aborted.size() >= aborted_max) now_.aborted.erase(now_.aborted.begin());
-  now_.aborted.push_back(one);
+  now_.aborted.push_back(stream);
   now_.before.reset();
   return save();
 }
@@ -340,10 +365,12 @@ std::vector<aborted_stream> folder_state::take_aborted() {
   return dropped_;
 }
 
-bool folder_state::spare(const aborted_stream& one) {
-  std::erase(now_.aborted, one);
-  return std::ranges::find(dropped_, one) == dropped_.end();
+bool folder_state::spare(const aborted_stream& stream) {
+  std::erase(now_.aborted, stream);
+  return std::ranges::find(dropped_, stream) == dropped_.end();
 }
+
+// ---- non-blocking DDL ----
 
 std::optional<open_change> folder_state::change_to_finish() const {
   const bool is_within = now_.open && here_ && here_->position >= now_.open->at && !now_.open->is_over;
@@ -362,9 +389,9 @@ bool folder_state::reach(position_t at) {
   return save();
 }
 
-bool folder_state::set_outcome(std::optional<ddl_outcome> how) {
+bool folder_state::set_outcome(std::optional<ddl_outcome> outcome) {
   if (!now_.open || !disk_.sync_changes()) return false;
-  now_.open->outcome = how;
+  now_.open->outcome = outcome;
   return save();
 }
 
@@ -392,10 +419,12 @@ bool folder_state::begin_closing(position_t end) {
 
 bool folder_state::end_closing() {
   if (!disk_.sync_tables()) return false;
-  if (now_.open) note_on_disk(now_.open->reached);
+  if (now_.open) now_.lowest = std::max(now_.lowest, now_.open->reached);
   now_.open.reset();
   return save();
 }
+
+// ---- doubts ----
 
 bool folder_state::set_apart(bool is_so) {
   if (!is_so && !disk_.sync()) return false;
@@ -404,19 +433,20 @@ bool folder_state::set_apart(bool is_so) {
     now_.is_change_of_source = false;
   }
   is_apart_ = is_so;
-  has_foreign_commits_ = has_foreign_commits_ && is_so;
+  if (!is_so && is_unverified()) verdict_ = {data_kind::verified};
   was_set_back_ = was_set_back_ && is_so;
   return save();
 }
 
-bool folder_state::distrust() {
+bool folder_state::mark_in_doubt() {
   now_.change.reset();
   is_apart_ = true;
   return save();
 }
 
-bool folder_state::spoil() {
-  is_spoiled_ = true;
+bool folder_state::mark_inconsistent() {
+  verdict_ = {data_kind::empty, data_cause::outvoted};
+  now_.abandoned = abandonment::outvoted;
   here_.reset();
   return save();
 }
@@ -438,23 +468,31 @@ bool folder_state::meet(const weights& members) {
   return save();
 }
 
+// ---- the way out ----
+
+// If this write fails, only a restore of the record with its tables goes unnoticed.
+void folder_state::begin_leaving() {
+  if (!written_ || !has_view_) return;
+  static_cast<void>(write(*std::exchange(written_, std::nullopt)));
+}
+
 bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
-  if (is_copy_ || is_spoiled_ || now_.history.is_nil()) {
-    here_.reset();
-    return true;
-  }
+  here_.reset();
+  if (!has_data()) return true;
   here_ = recovered_position{now_.history, at};
   if (!disk_.sync()) return false;
-  now_.position = std::min(at, last_message);
-  now_.tables = reached_.history == now_.history ? std::max(at, reached_.position) : at;
-  now_.has_stopped = true;
-  now_.may_found = is_last && at >= last_message;  // the 1 overrides every check
-  written_.reset();                                // older versions wrote the same with another seqno
+  is_safe_to_bootstrap_ = is_last && at >= last_message;  // the 1 overrides every check
+  now_.rest = {.tables = reached_.history == now_.history ? std::max(at, reached_.position) : at,
+               .last_message = std::min(at, last_message),
+               .is_stop = true,
+               .was_last = is_safe_to_bootstrap_};
+  now_.lowest = now_.rest->last_message;
+  has_view_ = false;
   return save();
 }
 
 void folder_state::lose_track() {
-  is_unplaced_ = !is_copy_ && !is_spoiled_ && !now_.history.is_nil();
+  is_unplaced_ = has_data();
   here_.reset();
 }
 

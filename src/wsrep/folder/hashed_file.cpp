@@ -28,4 +28,12 @@ bool hashed_file::save(const std::string& content) const {
   return os::replace_file(path_, fresh_path_, head_of(content) + content);
 }
 
+bool hashed_file::save_padded(std::string content) const {
+  constexpr std::size_t sector_bytes = 512;
+  const std::size_t room = sector_bytes - head_of("").size();
+  if (content.size() < room) content.resize(room, ' ');
+  const bool keeps_size = content.size() == room && os::size_of(path_) == sector_bytes;
+  return keeps_size ? os::write_file(path_, head_of(content) + content) : save(content);
+}
+
 }  // namespace hauberk::wsrep

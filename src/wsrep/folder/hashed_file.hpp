@@ -17,6 +17,9 @@ class hashed_file {
   /// Returns once it is on the disk. A power cut leaves this content or the one before. False if the disk
   /// refuses: errno says why.
   [[nodiscard]] bool save(const std::string& content) const;
+  /// The same, with blanks after the content if it fits one sector. That is written in place, which costs
+  /// one sync and no commit of the volume's journal.
+  [[nodiscard]] bool save_padded(std::string content) const;
   [[nodiscard]] const std::string& path() const noexcept { return path_; }
 
  private:

@@ -5,14 +5,9 @@
 namespace hauberk::wsrep {
 
 std::optional<saved_statement> statement_file::load(position_t at) const {
-  std::optional<saved_statement> found = load();
-  return found && found->at == at ? found : std::nullopt;
-}
-
-std::optional<saved_statement> statement_file::load() const {
   const std::optional<std::string> content = file_.load();
   wire::Statement said;
-  if (!content || !said.ParseFromString(*content)) return std::nullopt;
+  if (!content || !said.ParseFromString(*content) || said.position() != at) return std::nullopt;
   saved_statement made{said.position(), said.events(), {said.closed().begin(), said.closed().end()}};
   made.settings.insert(said.settings().begin(), said.settings().end());
   if (!said.path().empty())

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "wsrep/folder/folder_state.hpp"
 #include "wsrep/folder/hashed_file.hpp"
+#include "wsrep/folder/node_record.hpp"
 #include "wsrep/server/portable_ddl.hpp"
 
 namespace hauberk::wsrep {
@@ -29,7 +29,6 @@ class statement_file {
  public:
   explicit statement_file(const std::string& folder) : file_(folder, "statement") {}
 
-  [[nodiscard]] std::optional<saved_statement> load() const;
   /// Nothing also if it has the statement of another position.
   [[nodiscard]] std::optional<saved_statement> load(position_t at) const;
   [[nodiscard]] bool save(const saved_statement& one) const;

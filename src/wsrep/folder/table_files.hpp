@@ -10,7 +10,7 @@
 #include <string_view>
 #include <utility>
 
-#include "wsrep/folder/folder_state.hpp"
+#include "wsrep/folder/node_record.hpp"
 #include "wsrep/os/table_sync.hpp"
 #include "wsrep/server/ddl_kind.hpp"
 #include "wsrep/server/exports.hpp"

@@ -23,16 +23,14 @@ found_data node::look_at_data() {
                       state.is_apart(),
                       state.cut_in().has_value(),
                       state.has_lone_commits(),
-                      state.is_unplaced()};
+                      state.is_unplaced(),
+                      state.verdict(),
+                      state.tries_again(),
+                      state.here() && state.is_restoring()};
   });
-  data.has_foreign_commits = folder.with(&folder_state::has_foreign_commits);
+  data.state = folder.grastate_dat.load();
   data.follows_source = source.has_followed();
   data.link_to_table = folder.link_to_table();
-  data.tries_again = folder.with(&folder_state::tries_again);
-  data.is_restored = data.here && folder.are_restored(*data.here);
-  data.is_restoring = data.here && folder.is_restoring();
-  data.file = folder.file.load();
-  data.is_file_missing = os::is_missing(folder.file.path()) || folder.file.has_only_consent();
   data.sst_method = host.sst_method();
   return data;
 }
@@ -107,7 +105,7 @@ void node::carry_out(effect::order what) {
     case stop_joining:
       return void(joining.request_stop());
     case leave_group:
-      if (out.to()) folder.begin_leaving();
+      if (out.to()) folder.with(&folder_state::begin_leaving);
       return out.leave();
     case forget_group:
       out.use(nullptr);
@@ -153,7 +151,7 @@ void node::carry_out(effect::order what) {
 }
 
 void node::fail_for_disk() {
-  if (folder.has_sync_failed()) folder.with(&folder_state::distrust);
+  if (folder.has_sync_failed()) folder.with(&folder_state::mark_in_doubt);
   fail("this server leaves the group, since it could not tell after a crash where its data are");
 }
 
@@ -376,12 +374,7 @@ bool node::end_change(bool is_applied) {
   return is_kept;
 }
 
-bool node::pass_without_commit(const recovered_position& at) {
-  return !folder.are_tables_as_typed() || keep([&](folder_state& data) { return data.keep_typed(at); });
-}
-
 bool node::drop_parts(const aborted_stream& of, const recovered_position& at, void* applier, bool& is_last) {
-  if (!pass_without_commit(at)) return false;
   const abi::meta about{
       to_abi(at), {to_abi(of.server), of.transaction, 0}, static_cast<abi::seqno>(at.position - 1)};
   return host.apply(applier, {of.transaction, nullptr}, abi::rolls_back | abi::runs_alone, {nullptr, 0},
@@ -390,7 +383,6 @@ bool node::drop_parts(const aborted_stream& of, const recovered_position& at, vo
 
 bool node::write_position(const recovered_position& at, void* applier, bool& is_last) {
   if (at.history.is_nil() || at.position == 0) return true;
-  if (!pass_without_commit(at)) return false;
   const abi::meta about{
       to_abi(at), {to_abi(host.card.server), 0, 0}, static_cast<abi::seqno>(at.position - 1)};
   return host.apply(applier, {0, nullptr}, abi::begins | abi::rolls_back, {nullptr, 0}, about, is_last) == 0;

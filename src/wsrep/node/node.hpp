@@ -170,9 +170,6 @@ class node {
   [[nodiscard]] bool has_void_parts();
   /// See `gtids::pass_logged`. Once all is applied up to there.
   void pass_voided_gtids(position_t after);
-  /// Before the tables get this position without a commit. The run that has left them need not have written
-  /// it, so they may still have a change of the schema that follows.
-  [[nodiscard]] bool pass_without_commit(const recovered_position& at);
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the
   /// system, whatever `innodb_flush_log_at_trx_commit` says.
   [[nodiscard]] bool write_position(const recovered_position& at, void* applier, bool& is_last);
@@ -212,7 +209,7 @@ class node {
 
   mutable os::mutex mutex_;  // never held over an effect
   os::condition decided_;
-  mutable core core_{host.card, folder.file.path()};
+  mutable core core_{host.card, folder.grastate_dat.path()};
   std::atomic<server_life> life_{};
   std::atomic<bool> has_votes_{false}, has_ddl_votes_{false};
   std::atomic<position_t> unapplied_{0};  // see `votes::tally`

@@ -102,14 +102,11 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
   if (host.protocol() != protocol) out.note_new_protocol();
   folder.expect_other_tables();  // they are open now, also those of a founder that was never introduced
   if (image.status != abi::primary) return true;
-  if (!life().is_leaving() && !has_failed()) folder.end_leaving();
   folder.drop_stale_statement();
   std::vector<uuid> servers;
   for (const server_card& one : image.members)
     if (!one.server.is_nil()) servers.push_back(one.server);
-  return keep([&](folder_state& data) {
-    return data.show(image.at.history, servers, image.at.position) && folder.end_restore();
-  });
+  return keep([&](folder_state& data) { return data.show(image.at.history, servers, image.at.position); });
 }
 
 void node::carry_out(const effect::show_last& what) {
@@ -131,13 +128,13 @@ void node::show_last(const effect::show_last& what, void* applier, bool& is_last
     keep(&folder_state::take_back_vote);
   // Files can be removed, and a backup has none of ours. So outvoted tables get a history that no group has.
   const recovered_position of_nobody{host.card.server, std::max<position_t>(committed.passed(), 1)};
-  if (folder.with(&folder_state::is_spoiled) && write_position(of_nobody, applier, is_last))
+  if (folder.with(&folder_state::is_inconsistent) && write_position(of_nobody, applier, is_last))
     folder.sync_tables_or_fail();
   const bool is_known = !has_failed() && applied.passed() == what.at && write_position(at, applier, is_last);
   folder.with([&](folder_state& data) {
     if (!is_known) return data.lose_track();
     // A stop that cannot be written looks like a crash.
-    if (data.stop(what.at, what.last_message, what.was_alone)) folder.end_leaving();
+    static_cast<void>(data.stop(what.at, what.last_message, what.was_alone));
   });
   decide(&failures::come_to_rest, what.is_failure);
   if (!host.show({.status = abi::disconnected}, applier))

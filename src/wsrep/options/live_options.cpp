@@ -72,8 +72,7 @@ constexpr auto lasting_keys = std::to_array<std::string_view>(
      "gmcast.allowed", "gmcast.open", "handshake.timeout", "handshake.pending_max", "gcs.read_lease"});
 
 /// The provider sets these by itself for some starts, so they differ after a server has connected again.
-constexpr auto keys_of_one_start = std::to_array<std::string_view>(
-    {"pc.accept_history", "pc.overrule", "pc.state_put_back", "pc.stop_was_cut"});
+constexpr auto keys_of_one_start = std::to_array<std::string_view>({"pc.accept_history", "pc.overrule"});
 
 std::string assignment(const std::string& key, const std::string& value) {
   return value.empty() ? key + "=\"\"\n" : option_line(key, value);

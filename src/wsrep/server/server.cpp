@@ -84,7 +84,6 @@ server::server(const abi::start& from)
       address(given(from.address)),
       folder(given(from.folder)),
       options(given(from.options)),
-      recovered(from.recovered == nullptr ? std::nullopt : from_abi(*from.recovered)),
       configured(read_configuration(names.option_files)),
       call_(from),
       protocol_(card.protocol),

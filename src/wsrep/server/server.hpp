@@ -37,7 +37,6 @@ class server {
   const std::string address;  ///< of the node, for other nodes
   const std::string folder;
   const std::string options;
-  const std::optional<recovered_position> recovered;
   const server_exports names{os::find_symbol};
   const configuration configured;
   mutable lost_streams lost{names};

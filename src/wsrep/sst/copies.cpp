@@ -190,8 +190,8 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
   std::ranges::for_each(*moved, say_place);
 
   const bool has_position = data.here || data.is_unplaced;
-  const bool has_been_member = has_position && !os::is_missing(of_.folder.file.doubt_path());
-  const bool is_given_up = data.file && (data.file->is_half_copy || data.file->is_outvoted);
+  const bool has_been_member = has_position && of_.folder.with(&folder_state::has_been_member);
+  const bool is_given_up = of_.folder.with(&folder_state::has_given_up);
   const bool is_of_cluster = data.history == at.history || has_been_member || is_given_up;
   if (is_of_cluster || !has_user_tables(of_.folder.tables_folder())) return std::nullopt;
   const auto kept = former.keep(data.sst_method, host.names.binary_log_index(), time_of_day());
@@ -276,7 +276,7 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
     return error(errc::state_transfer_needed, "a server cannot take a copy of the state while it runs");
   const std::string method = method_of(*request);
   if (method == "trivial") return error(errc::bad_option, skip_refusal);
-  if (!of_.folder.with(&folder_state::begin_copy))  // the script changes nothing before the donor's speaks
+  if (!of_.folder.with(&folder_state::begin_sst))  // the script changes nothing before the donor's speaks
     return error(errc::bad_file, "its beginning cannot be noted: the reason is above");
   tunnel way(from);
   lead(way, *request);

@@ -76,13 +76,12 @@ bool stops_at_lost_stream(node& at, const remote_set& set) {
 }
 
 bool stops_at_unnoted_change(node& at, const remote_set& set) {
-  if (!at.folder.are_tables_as_typed()) return false;
+  if (!at.folder.with(&folder_state::may_hide_ddl)) return false;
   at.lose(set.at);
-  at.keep(&folder_state::distrust);
+  at.keep(&folder_state::mark_in_doubt);
   at.decide(&failures::fail_and_restart,
-            "grastate.dat was written by hand or for newer tables, or hauberk.doubt.gvwstate.dat was lost, "
-            "and a change of the schema follows the position of the tables. They may have that change "
-            "already. This server ends, and takes a copy of the state at its next start");
+            "the tables came without hauberk.record.gvwstate.dat, and DDL follows their position. They may "
+            "have a part of that DDL already. This server ends, and takes an SST at its next start");
   return true;
 }
 
@@ -152,7 +151,6 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
   if (is_change && stops_at_unnoted_change(at, set)) return;
   if (stops_at_lost_stream(at, set)) return;
   const recovered_position where{from_abi(set.about.at.history), set.at};
-  if ((set.flags & abi::rolls_back) != 0 && !at.pass_without_commit(where)) return at.lose(set.at);
   std::optional<ddl_status> plan;
   if (set.ddl && at.is_durable) at.folder.sync_tables_or_fail();  // while the origin runs it
   if (set.ddl && !(plan = await_decision(at, set.at, set.nonblocking.has_value()))) return;

@@ -47,7 +47,7 @@ task late_statement_task(node& at, position_t change, position_t after) {
     if (goes_on() && !known && (known = failure_in_cluster(at, change)))
       at.keep([&](folder_state& data) { return data.set_outcome(known); });
     if (goes_on() && !known && !statement) {
-      at.keep(&folder_state::distrust);
+      at.keep(&folder_state::mark_in_doubt);
       at.decide(
           &failures::fail_and_restart,
           at.folder.statements.path() + " is gone. This server ends, and takes a copy at its next start");

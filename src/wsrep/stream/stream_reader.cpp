@@ -50,12 +50,11 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
                  of_.folder.with(&folder_state::members));
   awaits_take_over_ = takes_over && here && !is_copy;
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
-  std::optional<cut_change> cause = of_.folder.with(&folder_state::cut_in);
+  const bool may_go_on = is_chosen_ || !is_unverified();
+  std::optional<cut_change> cause = may_go_on ? of_.folder.with(&folder_state::cut_in) : std::nullopt;
   if (index && !is_copy) {
-    // After a crash only grastate.dat says whether a change has begun. Without it the first one may have.
-    const bool is_whole = of_.folder.with(&folder_state::is_as_stopped);
-    if (is_apart && !cause)
-      cause = cut_change{is_whole ? cut_change::none : index->first_possible_change, {}};
+    // Only the record says whether DDL has begun. Without it the first statement may have.
+    if (is_apart && !cause) cause = cut_change{index->first_possible_change, {}};
     order_.resume(std::move(*index));
   }
   if (cause) order_.resume(*cause, is_chosen_);
@@ -205,7 +204,7 @@ void stream_reader::count_ddl_votes(Input input, const Arguments&... arguments) 
   of_.decide(input, arguments...);
   if (had_open_ddl && !of_.ask(&ddl_votes::has_open)) of_.turn.grant_claim();  // of a pause
   if (!of_.ask(&ddl_votes::is_refuted)) return;
-  of_.keep(&folder_state::distrust);
+  of_.keep(&folder_state::mark_in_doubt);
   order_.give_up(
       "DDL may have ended otherwise here than in the cluster, which a crash kept from this server");
 }
@@ -238,12 +237,12 @@ void stream_reader::check_open_stream(const uuid& server, position_t since) {
   bool is_dropped = false;
   of_.keep([&](folder_state& data) {
     is_dropped = data.has_dropped_part(server, since);
-    return is_dropped ? data.distrust() : data.add_part_sender(server);
+    return is_dropped ? data.mark_in_doubt() : data.add_part_sender(server);
   });
   of_.decide(&views::note_open_stream);
   if (is_dropped)
     order_.give_up(
-        "grastate.dat is not that of these tables, so this server has dropped the fragments of an open "
+        "the tables came without their record, so this server has dropped the fragments of an open "
         "transaction");
 }
 
@@ -289,7 +288,11 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   if (is_part(said.flags()))
     of_.keep([&](folder_state& data) { return data.add_part_sender(from_abi(server_of(one, said))); });
   const bool has_passed = judged.what == verdict::passed;
-  if ((said.flags() & abi::isolated) != 0 || said.creates_table()) comparisons_.note_ddl();
+  const bool is_ddl = (said.flags() & abi::isolated) != 0 || said.creates_table();
+  if (is_ddl) comparisons_.note_ddl();
+  const bool may_commit = has_passed && (said.flags() & abi::rolls_back) == 0;
+  if (may_commit && !std::exchange(has_had_transaction_, true) && !is_ddl)
+    of_.keep(&folder_state::rule_out_ddl);
   if (one.is_mine && has_passed) note_own_part(said, at);
   if (one.is_mine && (said.flags() & abi::rolls_back) != 0 && !of_.voided.end(said.transaction()))
     return take_nothing(at);
@@ -453,11 +456,11 @@ bool stream_reader::take_progress(const ordered& one, const wire::Progress& said
   const news heard = of_.out.changes.hear(one.at, one.sender, said);
   if (heard == news::missed && !began_apart_) {
     of_.lose(one.at);
-    of_.keep(&folder_state::distrust);
+    of_.keep(&folder_state::mark_in_doubt);
     of_.decide(
         &failures::fail_and_restart,
         "these tables are from the middle of the DDL at position " + std::to_string(said.change()) +
-            ", and grastate.dat is not. This server ends, and takes a copy of the state at its next start");
+            ", and their record is not. This server ends, and takes a copy of the state at its next start");
     return true;
   }
   if (heard == news::ends) {

@@ -71,6 +71,7 @@ class stream_reader final : private sequence_taker {
     static_cast<void>(from_.save_left_out(first, last));  // it may have left
   }
   [[nodiscard]] bool is_chosen() const override { return is_chosen_; }
+  [[nodiscard]] bool is_unverified() const override { return of_.folder.with(&folder_state::is_unverified); }
   [[nodiscard]] bool may_overrule() const override { return is_true(option_of(from_, "pc.overrule")); }
   [[nodiscard]] bool expects_joiners() const override;
   [[nodiscard]] bool tries_again() override { return of_.decide(&stays::try_again); }
@@ -106,7 +107,7 @@ class stream_reader final : private sequence_taker {
   position_t last_message_ = 0;
   position_t last_change_ = 0;  // that may have added a foreign key; or where the stay has begun
   position_t postponed_ = 0;    // non-blocking DDL that may not have begun here
-  bool began_apart_ = false;
+  bool began_apart_ = false, has_had_transaction_ = false;
   position_t view_at_ = 0;              // a view comes again when the quorum is back
   std::optional<bool> takes_copy_;      // once the stay is over
   std::atomic<bool> owes_note_{false};  // or one that is put off

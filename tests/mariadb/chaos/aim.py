@@ -1,4 +1,4 @@
-# Finds the moments of a long ALTER, by a server's `grastate.dat`.
+# Finds the moments of a long ALTER, by a server's record.
 import collections
 import random
 import time

@@ -6,7 +6,6 @@ import unittest
 from .alters import marks_in, mislogged
 from .checker import check, check_turns
 from .compare import State, differences, unlogged
-from .disk import says_doubt
 from .history import Append, Lists, Outcome, Read, Transaction, outcome_of
 from .logs import COPY_BEGINS, SIGNS
 
@@ -195,12 +194,6 @@ class LongAlters(unittest.TestCase):
                 [[one.kind for one in mislogged("n1", text * count, [at(0, OK, step)],
                                                 {step.key: (step.element,)})]
                  for count in range(3)])
-
-    def test_a_sound_open_change_excuses_no_copy(self) -> None:
-        self.assertEqual([True, True, False],
-                         [says_doubt(f"# in doubt: …\n{line}\n") for line in (
-                             "", "# open change: 9 8 0 begun 0 doubted.",
-                             "# open change: 9 8 9 begun 0 sound.")])
 
 
 class LogLines(unittest.TestCase):

@@ -8,6 +8,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 
+import record
 import writer
 from client import Lost, SqlError
 from steps import Failed, demand, step, tell, wait
@@ -316,8 +317,8 @@ def halves(site: Site) -> None:
                 one.wait_synced(1, 20)
         for one in site.servers:
             one.query("SET GLOBAL wsrep_provider_options='pc.weight=2'")
-            demand(f"{one.name} has noted its commit", "other half may lack"
-                   in (one.disk.folder / "grastate.dat").read_text())
+            demand(f"{one.name} has noted its commit",
+                   record.Record(one.disk.folder).has(record.HAS_LONE_COMMITS))
     with step("they meet again, and both logs say so"):
         site.network.heal()
         for one in site.servers:
@@ -340,8 +341,7 @@ def halves(site: Site) -> None:
         second.bring_up()
         whole(site)
         demand("it has the other's row", has(second, 1) and not has(second, 2))
-        wait("the mark is gone", lambda: "split" not in (
-            first.disk.folder / "grastate.dat").read_text(), 10)
+        wait("the mark is gone", lambda: not record.Record(first.disk.folder).has(record.WHOLE), 10)
 
 
 def larger_half(site: Site) -> None:

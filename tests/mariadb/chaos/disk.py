@@ -3,23 +3,17 @@ import contextlib
 import fcntl
 import os
 import pathlib
-import re
 import shutil
 import struct
 import time
+
+import record
 
 from .system import Broken, call
 
 SIZE, PAGE = 1 << 30, 4096
 HISTORY = "hauberk.galera.cache"
 SHUT_DOWN, WITHOUT_FLUSH = 0x8004587D, 2  # EXT4_IOC_SHUTDOWN, and its flag
-OPEN_CHANGE = re.compile(r"^# open change:.*", re.M)
-
-
-def says_doubt(saved: str) -> bool:
-    """Beside a sound open change, `# in doubt` is only for older providers."""
-    return "# in doubt" in saved and not any(
-        line.endswith("sound.") for line in OPEN_CHANGE.findall(saved))
 
 
 class Disk:
@@ -65,7 +59,7 @@ class Disk:
         """
         with contextlib.suppress(FileNotFoundError):  # it has no tables yet
             saved = (self.folder / "grastate.dat").read_text()
-            if "Hauberk" not in saved or says_doubt(saved):
+            if "Hauberk" not in saved or record.is_in_doubt(self.folder):
                 handle = os.open(self.folder / "chaos", os.O_RDONLY)
                 os.fsync(handle)
                 os.close(handle)
@@ -77,11 +71,11 @@ class Disk:
         self.has_power = False
 
     def open_change(self) -> str:
-        """That line of `grastate.dat`, while it has one."""
-        with contextlib.suppress(FileNotFoundError):
-            saved = (self.folder / "grastate.dat").read_text()
-            return "".join(OPEN_CHANGE.findall(saved))
-        return ""
+        """What the record says of non-blocking DDL, and whether the data are in doubt besides. Or nothing."""
+        saved = record.Record(self.folder)
+        if not saved.has(record.OPEN):
+            return ""
+        return f"{saved.fields[record.OPEN]!r} {'doubted' if saved.has(record.IS_IN_DOUBT) else 'sound'}."
 
     def has_table_in_work(self) -> bool:
         return any(self.folder.glob("chaos/#sql-alter*.frm"))

@@ -6,11 +6,11 @@ import re
 import subprocess
 from typing import TYPE_CHECKING
 
+import record
 from client import Lost, SqlError
 from cluster import Ports
 from server import Server
 
-from .disk import says_doubt
 from .service import Service
 
 if TYPE_CHECKING:
@@ -55,15 +55,7 @@ class Database(Service, Server):
         return log.rfind("--role 'joiner'") > log.rfind("SST succeeded")
 
     def is_in_doubt(self) -> bool:
-        """Its folder says so, as it does during DDL.
-
-        The copy is written first and emptied last, and counts by itself.
-        """
-        for name in ("grastate.dat", "hauberk.doubt.gvwstate.dat"):
-            with contextlib.suppress(FileNotFoundError):
-                if says_doubt((self.disk.folder / name).read_text()):
-                    return True
-        return False
+        return record.is_in_doubt(self.disk.folder)
 
     def takes_write(self) -> bool:
         with contextlib.suppress(Lost, SqlError):

@@ -1,6 +1,5 @@
 # DDL aborts a streamed transaction, and all servers die before its fragments are gone.
-import re
-
+import record
 from faults import fault
 from steps import demand, step
 
@@ -14,9 +13,9 @@ def kill_all(cluster):
         one.kill()
 
 
-def go_on_from(server, more=""):
+def go_on_from(server):
     path = server.folder / "data/grastate.dat"
-    path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1") + more)
+    path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1"))
     server.restart("--wsrep-new-cluster")
     server.wait_synced(1)
     demand("no fragment is left", server.value(FRAGMENTS) == "0")
@@ -34,17 +33,16 @@ def begin_stream(client):
        " DDL had aborted", options="pc.durable=yes", config="innodb_flush_log_at_trx_commit=1")
 def aborted_stream(cluster, _):
     first = cluster.servers[0]
-    with step("grastate.dat names the transaction"), first.connect() as client:
+    with step("the record names the transaction"), first.connect() as client:
         begin_stream(client)
         first.query("ALTER TABLE hauberk.hot ADD COLUMN more INT")
         kill_all(cluster)
-        said = (first.folder / "data/grastate.dat").read_text()
-        demand(f"it does:\n{said}", re.search(r"# aborted: \d+ [-0-9a-f]{36}\n", said))
+        demand("it does", record.Record(first.folder / "data").has(record.ABORTED))
     with step("the server goes on"):
         go_on_from(first)
     with step("it does so, too, if the tables still have the fragments"), first.connect() as client:
         begin_stream(client)
         transaction, server = first.query("SELECT trx_id, node_uuid FROM mysql.wsrep_streaming_log")[0]
         first.kill()
-        go_on_from(first, "# in doubt: these data are replaced by a copy, unless they are the newest\n"
-                          f"# aborted: {transaction} {server}\n")
+        record.Record(first.folder / "data").add_aborted_stream(server, int(transaction))
+        go_on_from(first)

@@ -10,6 +10,7 @@ import socket
 import subprocess
 import time
 
+import record
 from client import Client, Lost, SqlError
 from cluster import Cluster, contents_of, free_ports
 from faults import bound, fault
@@ -320,7 +321,7 @@ def accounts_of(server):
 def restart(cluster, server, end="stop"):
     copies = cluster.full_copies()
     if end == "kill":  # after a crash during DDL it would take an SST
-        wait("its DDL is over", lambda: "doubt" not in (server.folder / "data/grastate.dat").read_text())
+        wait("its DDL is over", lambda: not record.is_in_doubt(server.folder / "data"))
     getattr(server, end)()
     server.restart()
     cluster.wait_synced(120)

@@ -8,6 +8,7 @@ import threading
 import time
 
 import hot_rows
+import record
 import writer
 from client import Lost, SqlError
 from faults import fault, load
@@ -32,6 +33,7 @@ def position_file(cluster, given):
     path = third.folder / "data/grastate.dat"
     third.stop()
     stale = path.read_text()
+    copies = cluster.full_copies()
     with step("n3 refuses to start"):
         path.chmod(0o444)
         third.restart()
@@ -49,7 +51,7 @@ def position_file(cluster, given):
     with step("it goes on from its tables"):
         third.restart()
         cluster.wait_synced()
-        demand("it warns, since more may have been restored", "without InnoDB's folders" in third.log())
+        demand("its record spares it a copy", cluster.full_copies() == copies)
         cluster.check_equal()
     with step("also if its unit runs no --wsrep-recover"):
         third.stop()
@@ -71,6 +73,17 @@ def position_file(cluster, given):
         cluster.wait_synced()
         cluster.check_equal()
         demand("a warning names the option", "wsrep_start_position is not the position" in third.log())
+    with step("with the old record, too, it is unverified"):
+        third.stop()
+        older = (path.parent / record.NAME).read_bytes()
+        third.start()
+        cluster.wait_synced()
+        third.stop()
+        (path.parent / record.NAME).write_bytes(older)
+        third.start()
+        cluster.wait_synced(120)
+        demand("it says why", "is not that of this server's last run" in third.log())
+        demand("it has taken a copy", cluster.full_copies() == copies + 1)
     with step("with other tables, which have no position, it takes a copy"):
         third.stop()
         copies = cluster.full_copies()
@@ -338,12 +351,8 @@ def ddl_crash(cluster, given):
 
             client = threading.Thread(target=change)
             client.start()
-            wait(
-                "their files say so",
-                lambda: all(
-                    "# in doubt" in (one.folder / "data/grastate.dat").read_text() for one in victims
-                ),
-            )
+            wait("their files say so",
+                 lambda: all(record.is_in_doubt(one.folder / "data") for one in victims))
             for one in victims:
                 one.freeze()
             for one in victims:
@@ -373,10 +382,9 @@ def create_select(cluster, given):
         table = f"hauberk.made_{rows}"
         with step(f"{rows} rows; {len(victims)} are killed, and come back"):
             first.query(f"CREATE TABLE {table} SELECT seq FROM hauberk.seq_1_to_{rows}")
-            saved = first.folder / "data/grastate.dat"
-            demand("its own server is still in doubt", "# in doubt" in saved.read_text())
+            demand("its own server is still in doubt", record.is_in_doubt(first.folder / "data"))
             if len(victims) == 1:
-                wait("that ends", lambda: "# in doubt" not in saved.read_text())
+                wait("that ends", lambda: not record.is_in_doubt(first.folder / "data"))
             for one in victims:
                 one.kill()
             for one in victims:

@@ -2,6 +2,7 @@
 # transactions once.
 import threading
 
+import record
 from client import ROLLED_BACK, SqlError
 from cluster import free_ports
 from faults import fault
@@ -41,8 +42,7 @@ def follow(cluster, how):
                 f" master_port={source.ports.client}, master_use_gtid={how}")
     first.query("START SLAVE")
     await_equal(cluster, source)
-    saved = first.folder / "data/grastate.dat"
-    wait("its DDL is beyond doubt", lambda: "doubt" not in saved.read_text())
+    wait("its DDL is beyond doubt", lambda: not record.is_in_doubt(first.folder / "data"))
     return source
 
 

@@ -250,10 +250,10 @@ void administrator::rewrite_position_after_crash() {
   for (int tries = 0; tries < 20 && !has_crashed; ++tries) write_for(100ms);
   group_.aim = nullptr;
   group_.run_for(100ms);
-  // Within non-blocking DDL only that file vouches for the tables, and no other server may have data to give.
-  const bool loses_only_proof =
-      std::ranges::count(group_.nodes, false, &node::is_arbitrator) == 1 && !older &&
-      first.disk.read("grastate.dat").value_or("").find(" sound.") != std::string::npos;
+  // Within non-blocking DDL a file by hand leaves the tables unverified, and no other server may have data to
+  // give.
+  const bool loses_only_proof = std::ranges::count(group_.nodes, false, &node::is_arbitrator) == 1 &&
+                                !older && record_in(first.disk.read(record_name)).has_open();
   if (has_crashed) first.disk.write("grastate.dat", older.value_or(written_by_hand(first.data().at)));
   const bool tidies_up =
       has_crashed && !older && group_.nodes.size() > 2 && !group_.has_history_apart && chance_.percent(50);

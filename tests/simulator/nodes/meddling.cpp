@@ -5,7 +5,8 @@ namespace hauberk::simulator::nodes {
 namespace {
 
 bool tells_past(const std::string& file) {
-  return file == "hauberk.state" || file == "hauberk.gvwstate.dat" || file == "grastate.dat";
+  return file == "hauberk.state" || file == "hauberk.gvwstate.dat" || file == "grastate.dat" ||
+         file == record_name;
 }
 
 }  // namespace

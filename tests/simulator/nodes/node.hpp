@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "hauberk/log.hpp"
+#include "proto/wsrep.pb.h"
 #include "simulator/nodes/cluster.hpp"
 #include "simulator/nodes/system/machine.hpp"
 
@@ -26,6 +27,14 @@ struct start_order {
   recovered_position old_position{};  ///< a `wsrep_start_position` that is left in the options; nil: none
   std::string option{};               ///< one more, which begins with a semicolon
 };
+
+inline constexpr const char* record_name = "hauberk.record.gvwstate.dat";
+/// The provider's record in the content of that file; an empty one if there is none.
+[[nodiscard]] inline wsrep::wire::Record record_in(const std::optional<std::string>& file) {
+  const std::string text = file.value_or(""), content = text.substr(text.find('\n') + 1);
+  wsrep::wire::Record record;
+  return record.ParseFromString(content.substr(0, content.rfind('.'))) ? record : wsrep::wire::Record();
+}
 
 /// A grastate.dat, as operators of Galera make it for a backup.
 inline std::string written_by_hand(const recovered_position& at) {

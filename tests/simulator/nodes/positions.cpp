@@ -39,12 +39,11 @@ void administrator::hide_half_copy() {
   judge(false, false);
 }
 
-// The operator takes away both records of a crash in DDL. Non-blocking DDL has its statement in a third file.
+// The operator takes away the record of a crash in DDL, and puts an older grastate.dat back.
 void administrator::hide_change(node& crashed, const std::string& older) {
-  const std::string copy = "hauberk.doubt.gvwstate.dat";
   crashed.kill();
   crashed.disk.write("grastate.dat", older);
-  chance_.percent(70) ? crashed.disk.remove(copy) : crashed.disk.write(copy, "");
+  chance_.percent(70) ? crashed.disk.remove(record_name) : crashed.disk.write(record_name, "");
   crashed.reach(moment::file_restored);
   bring_up(force::needless);
   judge(false, false);

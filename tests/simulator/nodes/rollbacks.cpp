@@ -195,7 +195,7 @@ void administrator::give_restore_up() {
   start(*others.front(), {.bootstraps = true});
   if (!group_.run_until([&] { return others.front()->serves(); }, stop_max))
     fail("advice_works", "the others do not run without the restored server:" + group_.describe());
-  for (const char* file : {"grastate.dat", "hauberk.restoring.gvwstate.dat"}) first.disk.remove(file);
+  for (const char* file : {"grastate.dat", record_name}) first.disk.remove(file);
   done_[first.index] = {.has_lost_files = true, .is_rolled_back = true};
   bring_up(force::needless);
   judge(false, false);
@@ -304,8 +304,8 @@ void administrator::boot_old_machine(bool loses_tables) {
   judge(false, false);
 }
 
-// The server may not read its tables at first. Or it gets an older grastate.dat, which has no position, and
-// does not name a server that has begun to stream since.
+// The server may not read its tables at first. Or it gets an older record, which does not
+// name a server that has begun to stream since.
 void administrator::restart_under_open_streams() {
   std::vector<node*> servers = shuffled();
   std::erase_if(servers, [](node* one) { return one->is_arbitrator; });
@@ -315,7 +315,7 @@ void administrator::restart_under_open_streams() {
   group_.spares_schema = true;
   level();
   node &crashed = *servers[0], &writer = *servers[1];
-  const std::string older = crashed.disk.read("grastate.dat").value_or("");
+  const std::string older = crashed.disk.read(record_name).value_or("");
   stop_in_order(writer);
   level();
   group_.streams_all = true;
@@ -323,7 +323,7 @@ void administrator::restart_under_open_streams() {
   group_.streams_all = false;
   crashed.kill();
   if (chance_.percent(50)) {
-    crashed.disk.write("grastate.dat", older);
+    crashed.disk.write(record_name, older);
   } else {
     start(crashed, {.cannot_apply = true});
     group_.run_for(5s);

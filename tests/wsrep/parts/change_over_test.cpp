@@ -34,11 +34,12 @@ class ChangeOver : public testing::Test {
     left.erase("grastate.dat");
     return left;
   }
-  saved_position saved() { return position_file(folder.path()).load().value_or(saved_position()); }
+  grastate saved() { return grastate_file(folder.path()).load().value_or(grastate()); }
 
   const std::string history = "5e4a500e-8129-44fa-be7f-46bd86e5d2ab";
   const std::set<std::string> ours{"hauberk.checkpoint.gvwstate.dat", "hauberk.galera.cache",
-                                   "hauberk.gtid.gvwstate.dat", "hauberk.judged.gvwstate.dat"};
+                                   "hauberk.gtid.gvwstate.dat", "hauberk.judged.gvwstate.dat",
+                                   "hauberk.record.gvwstate.dat"};
   test::temp_dir folder;
 };
 
@@ -68,16 +69,11 @@ TEST_F(ChangeOver, galeras_cache_goes_once_the_data_are_ours) {
   EXPECT_EQ(settle("hauberk.galera.cache"), ours) << "the history file is no cache of Galera";
 }
 
-TEST_F(ChangeOver, a_start_that_galera_has_refused_after_our_crash_leaves_our_files_and_a_doubt) {
+TEST_F(ChangeOver, a_start_that_galera_has_refused_after_our_crash_leaves_our_files) {
   put_position("-1");
   put_cache("seqno_max: -1\nsynced: 1\n");
-  std::set<std::string> with_doubt = ours;
-  with_doubt.insert("hauberk.doubt.gvwstate.dat");
-  EXPECT_EQ(settle(), with_doubt);
-  EXPECT_TRUE(saved().is_own && saved().is_in_doubt);
-
-  put_position("40");
-  EXPECT_TRUE(saved().is_in_doubt) << "a position that is written by hand does not end it";
+  EXPECT_EQ(settle(), ours);
+  EXPECT_TRUE(saved().is_own);
 }
 
 TEST_F(ChangeOver, a_folder_that_never_was_ours_stays_galeras) {

@@ -1,17 +1,17 @@
-// Which position a server starts with, by grastate.dat and by its tables.
+// What a running server writes, and what the next start makes of that.
 #include "wsrep/folder/folder_state.hpp"
 
 #include <gmock/gmock.h>
 
 #include <filesystem>
-#include <fstream>
 #include <functional>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "support/certificates.hpp"
-#include "wsrep/folder/position_file.hpp"
+#include "wsrep/folder/folder_facts.hpp"
+#include "wsrep/folder/record_file.hpp"
 #include "wsrep/os/files.hpp"
 
 namespace hauberk::wsrep {
@@ -19,9 +19,13 @@ namespace {
 
 class FolderState : public testing::Test, protected folder_disk {
  protected:
-  bool write(const saved_position& now) override {
+  bool write(const node_record& next) override {
     calls.emplace_back("write");
-    return !refuses && file.save(now);
+    return !refuses && record.save(next);
+  }
+  bool write(const grastate& next) override {
+    calls.emplace_back("write grastate.dat");
+    return !refuses && file.save(next);
   }
   bool sync() override {
     calls.emplace_back("sync");
@@ -36,10 +40,20 @@ class FolderState : public testing::Test, protected folder_disk {
     return !refuses;
   }
   folder_state start(std::optional<position_t> tables) {
-    return {*this, file.load(), tables ? std::optional(at(*tables)) : std::nullopt};
+    folder_facts facts =
+        read_folder_facts(folder.path(), "", tables ? std::optional(at(*tables)) : std::nullopt);
+    facts.has_statement = true;
+    const std::vector<std::string> earlier_calls = calls;
+    folder_state state(*this);
+    EXPECT_TRUE(state.start(facts, judge_data(facts), facts.record ? facts.record->generation : 1));
+    calls = earlier_calls;
+    return state;
+  }
+  void crash(const std::vector<uuid>& servers = {}) {
+    EXPECT_TRUE(record.save({.history = line, .servers = servers}) && file.save({line}));
   }
   folder_state run() {
-    EXPECT_TRUE(file.save({line, std::nullopt}));
+    crash();
     folder_state state = start(5);
     EXPECT_TRUE(state.open() && state.show(line, {}));
     calls.clear();
@@ -50,27 +64,26 @@ class FolderState : public testing::Test, protected folder_disk {
 
   const uuid line = parse_uuid("5e4a500e-8129-44fa-be7f-46bd86e5d2ab").value_or(uuid());
   test::temp_dir folder;
-  position_file file{folder.path()};
+  record_file record{folder.path()};
+  grastate_file file{folder.path()};
   std::vector<std::string> calls;
   bool refuses = false;
 };
 
 TEST_F(FolderState, a_stop_names_its_position_only_once_the_tables_are_on_the_disk) {
   ASSERT_TRUE(run().stop(22, 20, false));
-  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write", "write grastate.dat"));
   EXPECT_EQ(start({}).here(), at(20));
   EXPECT_EQ(start(22).here(), at(20)) << "only views came after it";
 }
 
-TEST_F(FolderState, non_blocking_ddl_is_a_doubt_only_to_older_versions) {
+TEST_F(FolderState, non_blocking_ddl_that_commits_have_passed_is_no_doubt) {
   folder_state state = run();
   ASSERT_TRUE(state.begin_open_change(8, table_before{.tables = 7, .path = "d/t"}) && state.may_be_passed());
   EXPECT_TRUE(start(7).is_apart()) << "until the files of its table are looked at";
   calls.clear();
   ASSERT_TRUE(state.reach(20));
   EXPECT_THAT(calls, testing::ElementsAre("sync changes", "write"));
-  EXPECT_THAT(text(), testing::HasSubstr("\n# in doubt"));
-  EXPECT_THAT(text(), testing::HasSubstr("\n# open change: 8 7 20 begun 0 sound.\n"));
   EXPECT_FALSE(start(20).is_apart());
   const open_change open = start(20).change_to_finish().value_or(open_change());
   EXPECT_EQ(open.correct(8), 20U);
@@ -83,7 +96,7 @@ TEST_F(FolderState, non_blocking_ddl_is_a_doubt_only_to_older_versions) {
   ASSERT_TRUE(state.begin_closing(25));
   EXPECT_EQ(start(25).change_to_finish(), std::nullopt);
   ASSERT_TRUE(state.end_closing());
-  EXPECT_THAT(text(), testing::Not(testing::HasSubstr("doubt")));
+  EXPECT_EQ(start(25).open_one(), std::nullopt);
 }
 
 TEST_F(FolderState, a_void_stream_is_named_until_the_disk_lacks_its_parts) {
@@ -96,28 +109,6 @@ TEST_F(FolderState, a_void_stream_is_named_until_the_disk_lacks_its_parts) {
   EXPECT_THAT(calls, testing::ElementsAre("sync tables", "write"));
 }
 
-TEST_F(FolderState, a_typed_position_is_remembered_through_a_start_that_fails) {
-  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 9\n";
-  folder_state failing = start(9);
-  failing.note_typed();
-  ASSERT_TRUE(failing.open() && failing.run());
-  folder_state next = start(9);
-  EXPECT_TRUE(next.are_as_typed(at(9)));
-  EXPECT_FALSE(next.are_as_typed(at(10)));
-  ASSERT_TRUE(next.open() && next.show(line, {}, 10));
-  EXPECT_FALSE(start(10).was_typed());
-}
-
-TEST_F(FolderState, a_typed_position_moves_on_with_tables_that_commit_nothing) {
-  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 9\n";
-  folder_state failing = start(9);
-  failing.note_typed();
-  ASSERT_TRUE(failing.open() && failing.run() && failing.keep_typed(at(12)));
-  EXPECT_TRUE(start(9).are_as_typed(at(9))) << "a crash has come before they got it";
-  EXPECT_TRUE(start(12).are_as_typed(at(12)));
-  EXPECT_FALSE(start(13).are_as_typed(at(13)));
-}
-
 // Its joiners skip all that is not behind their tables.
 TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
   ASSERT_TRUE(run().stop(22, 20, true));
@@ -127,111 +118,10 @@ TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
   EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n")) << "tables do not go back";
   EXPECT_EQ(start(22).here(), at(20));
 
-  ASSERT_TRUE(again.begin_copy());
-  again.end_copy(at(9));
+  ASSERT_TRUE(again.begin_sst());
+  again.end_sst(at(9));
   ASSERT_TRUE(again.show(line, {}) && again.stop(9, 9, false));
   EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   9\n"));
-}
-
-TEST_F(FolderState, a_seqno_that_an_operator_has_edited_does_not_count) {
-  ASSERT_TRUE(run().stop(22, 20, false));
-  const std::string written = text();
-  std::ofstream(file.path()) << written << "seqno: 19\n";
-  EXPECT_EQ(start(22).here(), at(20)) << "as after that stop";
-  EXPECT_FALSE(start(22).is_apart());
-  EXPECT_TRUE(start(19).is_apart());
-  EXPECT_TRUE(start({}).is_unplaced());
-  std::ofstream(file.path()) << written << "seqno: 30\n";
-  EXPECT_EQ(start(22).here(), at(20));
-  EXPECT_TRUE(start({}).is_unplaced());
-  std::ofstream(file.path()) << written << "seqno: -1\n";
-  EXPECT_TRUE(start({}).is_unplaced());
-}
-
-TEST_F(FolderState, a_file_with_the_last_message_as_its_seqno_opens_and_is_mended) {
-  std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
-                             << "\nseqno:   20\nsafe_to_bootstrap: 0\n# written by Hauberk\n# tables: 22\n";
-  EXPECT_EQ(start({}).here(), at(20));
-  folder_state state = start(22);
-  EXPECT_EQ(state.here(), at(22)) << "its seqno cannot be told from one that was typed";
-  EXPECT_FALSE(state.is_apart());
-  ASSERT_TRUE(state.stop(22, 20, false));
-  EXPECT_THAT(text(), testing::HasSubstr("\nseqno:   22\n"));
-}
-
-TEST_F(FolderState, tables_that_have_gone_on_beyond_the_stop_count_and_are_in_doubt) {
-  ASSERT_TRUE(run().stop(22, 20, false));
-  EXPECT_FALSE(start(22).is_apart());
-  EXPECT_EQ(start(23).here(), at(23));
-  EXPECT_TRUE(start(23).is_apart());
-}
-
-TEST_F(FolderState, tables_that_have_less_than_at_the_stop_are_in_doubt) {
-  ASSERT_TRUE(run().stop(22, 20, false));
-  EXPECT_TRUE(start(19).is_apart());
-  EXPECT_THAT(start(19).remark(), testing::HasSubstr(":19"));
-}
-
-TEST_F(FolderState, a_seqno_that_was_typed_counts_less_than_the_tables) {
-  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
-  EXPECT_EQ(start(19).here(), at(19));
-  EXPECT_THAT(start(19).remark(), testing::HasSubstr("goes on from the tables"));
-}
-
-TEST_F(FolderState, tables_that_have_gone_on_under_another_provider_are_in_doubt) {
-  ASSERT_TRUE(run().stop(22, 20, false));
-  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
-  EXPECT_FALSE(start(22).is_apart());
-  EXPECT_EQ(start(30).here(), at(30));
-  EXPECT_TRUE(start(30).is_apart() && start(30).has_foreign_commits());
-}
-
-TEST_F(FolderState, the_mark_of_a_script_counts_only_without_the_file_of_a_provider) {
-  std::ofstream(folder.path() + "/" + script_mark_name) << "";
-  EXPECT_TRUE(file.load().value_or(saved_position()).is_half_copy);
-  ASSERT_TRUE(file.save({line, 5}));
-  EXPECT_EQ(start(5).here(), at(5));
-}
-
-TEST_F(FolderState, half_a_copy_is_known_by_either_mark) {
-  for (const char* removed : {copy_mark_name, tables_mark_name}) {
-    ASSERT_TRUE(file.save({.history = {}, .position = {}, .is_half_copy = true}));
-    ASSERT_TRUE(std::filesystem::remove(folder.path() + "/" + removed));
-    std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: 30\n";
-    EXPECT_EQ(start(30).here(), std::nullopt);
-    ASSERT_TRUE(file.save({line, 5}));
-    EXPECT_EQ(start(5).here(), at(5));
-  }
-}
-
-TEST_F(FolderState, a_file_that_was_typed_may_have_an_order_mark_and_a_line_appended_to_an_open_one) {
-  std::ofstream(file.path()) << "\xef\xbb\xbfuuid: " << to_string(line)
-                             << "\r\nseqno: 30safe_to_bootstrap: 1\n";
-  EXPECT_EQ(start({}).here(), at(30));
-  EXPECT_TRUE(file.load().value_or(saved_position()).may_found);
-}
-
-TEST_F(FolderState, of_two_lines_of_consent_the_last_counts_and_an_overruled_one_is_noticed) {
-  const std::string position = "uuid: " + to_string(line) + "\nseqno: 30\n";
-  std::ofstream(file.path()) << "safe_to_bootstrap: 1\r\n" << position << "safe_to_bootstrap: 0\n";
-  EXPECT_FALSE(file.load().value_or(saved_position()).may_found);
-  EXPECT_TRUE(file.has_overruled_consent());
-  std::ofstream(file.path()) << position << "safe_to_bootstrap: 0\nsafe_to_bootstrap: 1\n";
-  EXPECT_TRUE(file.load().value_or(saved_position()).may_found);
-  EXPECT_FALSE(file.has_overruled_consent());
-  std::ofstream(file.path()) << position << "# safe_to_bootstrap: 1\nsafe_to_bootstrap: 0\n";
-  EXPECT_FALSE(file.has_overruled_consent());
-}
-
-TEST_F(FolderState, the_file_that_cannot_be_written_is_named_with_its_own_cause) {
-  std::filesystem::create_directory(file.doubt_path());
-  ASSERT_FALSE(file.save({.history = line, .position = {}, .is_in_doubt = true}));
-  EXPECT_EQ(file.why_not_saved(), file.doubt_path() + " cannot be written: Is a directory");
-}
-
-TEST_F(FolderState, without_the_file_the_tables_are_in_doubt) {
-  EXPECT_EQ(start(7).here(), at(7));
-  EXPECT_TRUE(start(7).is_apart());
 }
 
 TEST_F(FolderState, a_crash_in_a_change_of_the_schema_leaves_the_position_and_a_doubt) {
@@ -254,10 +144,6 @@ TEST_F(FolderState, in_a_durable_group_a_crash_leaves_the_change_and_who_may_hav
   EXPECT_EQ(cause.servers, members);
   ASSERT_TRUE(state.begin_vote(10));
   EXPECT_TRUE(start(10).cut_in());
-  std::filesystem::resize_file(file.path(), std::filesystem::file_size(file.path()) - 11);
-  EXPECT_EQ(start(10).cut_in().value_or(cut_change()).servers, members) << "from the copy of that file";
-  std::filesystem::remove(file.doubt_path());
-  EXPECT_FALSE(start(10).cut_in()) << "a name is missing";
 }
 
 class CutChange : public FolderState {
@@ -285,7 +171,7 @@ TEST_F(CutChange, without_an_effect_leaves_whole_data_but_the_file_doubts_until_
     again.presume(table_effect::none);
     EXPECT_FALSE(again.is_apart());
     ASSERT_TRUE(again.open());
-    EXPECT_THAT(text(), testing::HasSubstr("# in doubt"));
+    EXPECT_TRUE(record.load().value_or(node_record()).is_in_doubt);
   }
   folder_state last = start(7);
   last.presume(table_effect::none);
@@ -350,7 +236,7 @@ TEST_F(CutChange, is_not_judged_once_the_doubt_has_another_cause) {
         return data.note_abort({line, 1});
       },
       [](folder_state& data) { return data.set_apart(true); },
-      [](folder_state& data) { return data.distrust(); },
+      [](folder_state& data) { return data.mark_in_doubt(); },
       [&](folder_state& data) { return data.end_change() && data.begin_change(10, true, before); },
       [&](folder_state& data) {
         return data.end_change() && data.add_part_sender(line) && data.begin_change(10, false, before);
@@ -361,17 +247,6 @@ TEST_F(CutChange, is_not_judged_once_the_doubt_has_another_cause) {
     EXPECT_TRUE(start(7).is_apart());
     EXPECT_FALSE(start(7).cut_table());
   }
-}
-
-TEST_F(CutChange, keeps_the_sizes_of_both_files_for_the_next_one) {
-  folder_state state = begin();
-  const auto sizes = [&] { return std::pair(os::size_of(file.path()), os::size_of(file.doubt_path())); };
-  const auto in_change = sizes();
-  ASSERT_TRUE(state.end_change());
-  EXPECT_EQ(sizes(), in_change);
-  EXPECT_FALSE(start(9).is_apart());
-  ASSERT_TRUE(state.stop(9, 9, false));
-  EXPECT_THAT(text(), testing::EndsWith(".\n"));
 }
 
 TEST_F(FolderState, an_older_file_does_not_end_a_doubt) {
@@ -385,57 +260,17 @@ TEST_F(FolderState, an_older_file_does_not_end_a_doubt) {
   EXPECT_FALSE(start(10).is_apart());
 }
 
-TEST_F(FolderState, an_older_file_may_hide_a_change_once_the_copy_is_lost) {
-  ASSERT_TRUE(run().stop(9, 9, false));
-  const std::string stopped = text(), copy_of_stop = os::read_file(file.doubt_path()).value_or("");
-  EXPECT_FALSE(file.may_hide_change(file.load()));
-  folder_state state = run();
-  const std::string running = text();
-  EXPECT_FALSE(file.may_hide_change(file.load()));
-  ASSERT_TRUE(state.begin_change(10) && state.end_change());
-  EXPECT_FALSE(file.may_hide_change(file.load()));
-
-  ASSERT_TRUE(os::write_file(file.doubt_path(), copy_of_stop));
-  EXPECT_TRUE(file.may_hide_change(file.load())) << "the server has run since that stop";
-  for (const std::string& older : {stopped, running}) {
-    ASSERT_TRUE(os::write_file(file.path(), older) && os::write_file(file.doubt_path(), ""));
-    EXPECT_TRUE(file.may_hide_change(file.load()));
-    ASSERT_TRUE(os::remove_file(file.doubt_path()));
-    EXPECT_TRUE(file.may_hide_change(file.load()));
-  }
-}
-
-TEST_F(FolderState, a_start_that_fails_does_not_make_up_for_a_lost_copy) {
-  ASSERT_TRUE(run().stop(9, 9, false));
-  const std::string stopped = text();
-  run();
-  const std::string running = text();
-  for (const bool stops : {false, true}) {
-    ASSERT_TRUE(os::remove_file(file.doubt_path()));
-    folder_state failing = start(9);
-    failing.note_typed();
-    ASSERT_TRUE(failing.open() && failing.run() && (!stops || failing.stop(9, 9, false)));
-    ASSERT_TRUE(os::write_file(file.path(), stops ? stopped : running));
-    EXPECT_TRUE(file.may_hide_change(file.load())) << stops;
-  }
-}
-
-TEST_F(FolderState, the_file_of_an_earlier_release_needs_no_copy) {
-  std::ofstream(file.path()) << "uuid: " << to_string(line) << "\nseqno: -1\n# written by Hauberk\n";
-  EXPECT_FALSE(file.may_hide_change(file.load()));
-}
-
-TEST_F(FolderState, an_aftermath_names_the_streams_that_the_change_has_aborted) {
+TEST_F(FolderState, the_cleanup_after_ddl_names_the_streams_that_the_change_has_aborted) {
   const aborted_stream victim{line, 77};
   folder_state state = run();
   ASSERT_TRUE(state.set_members({"a"}) && state.begin_change(10));
-  state.begin_aftermath();
+  state.begin_ddl_cleanup();
   ASSERT_TRUE(state.note_abort(victim) && state.note_abort({line, 78}) && state.end_change());
   folder_state crashed = start(12);
   EXPECT_TRUE(crashed.spare({line, 78}));
   EXPECT_EQ(crashed.take_aborted(), std::vector{victim});
   EXPECT_FALSE(crashed.spare(victim)) << "too late";
-  ASSERT_TRUE(state.end_aftermath());
+  ASSERT_TRUE(state.end_ddl_cleanup());
   EXPECT_TRUE(start(19).take_aborted().empty());
 }
 
@@ -445,7 +280,7 @@ TEST_F(FolderState, a_doubt_with_another_cause_names_no_change) {
               state.begin_vote(11));
   EXPECT_TRUE(start(11).is_apart());
   EXPECT_FALSE(start(11).cut_in());
-  ASSERT_TRUE(state.end_change() && state.begin_change(12) && state.end_change() && state.distrust());
+  ASSERT_TRUE(state.end_change() && state.begin_change(12) && state.end_change() && state.mark_in_doubt());
   EXPECT_FALSE(start(12).cut_in());
   ASSERT_TRUE(state.set_apart(true));
   EXPECT_FALSE(start(12).cut_in());
@@ -470,14 +305,14 @@ TEST_F(FolderState, a_change_that_runs_while_the_data_are_set_apart_is_still_nam
 
 TEST_F(FolderState, a_copy_counts_once_it_is_on_the_disk_and_was_shown_a_view) {
   folder_state state = run();
-  ASSERT_TRUE(state.begin_copy());
-  state.end_copy(at(40));
+  ASSERT_TRUE(state.begin_sst());
+  state.end_sst(at(40));
   ASSERT_TRUE(state.run());
   EXPECT_EQ(start(40).here(), std::nullopt);
   EXPECT_FALSE(start(40).is_unplaced());
   calls.clear();
   ASSERT_TRUE(state.show(line, {}));
-  EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write grastate.dat", "write"));
   EXPECT_EQ(start(41).here(), at(41));
   EXPECT_TRUE(start({}).is_unplaced());
 }
@@ -491,14 +326,14 @@ TEST_F(FolderState, nothing_may_be_applied_while_the_file_names_a_position) {
 }
 
 TEST_F(FolderState, a_recovered_position_is_written_only_once_the_tables_are_on_the_disk) {
-  ASSERT_TRUE(file.save({line, std::nullopt}));
+  crash();
   ASSERT_TRUE(start(5).open());
   EXPECT_THAT(calls, testing::ElementsAre("sync", "write"));
 }
 
 // Else a power cut would leave fragments of a server that the file no longer names.
 TEST_F(FolderState, the_members_of_a_view_are_written_only_once_the_tables_have_that_view) {
-  ASSERT_TRUE(file.save({.history = line, .position = std::nullopt, .servers = {uuid{{1}}, uuid{{2}}}}));
+  crash({uuid{{1}}, uuid{{2}}});
   folder_state state = start(5);
   ASSERT_TRUE(state.show(line, {uuid{{1}}}));
   EXPECT_THAT(calls, testing::ElementsAre("sync tables", "write"));
@@ -530,39 +365,60 @@ TEST_F(FolderState, names_servers_only_while_the_tables_may_have_their_parts) {
   ASSERT_TRUE(second.forget_earlier_parts());
   EXPECT_TRUE(start(5).servers_with_parts().empty());
 
-  ASSERT_TRUE(second.begin_copy());
-  second.end_copy(at(9));
+  ASSERT_TRUE(second.begin_sst());
+  second.end_sst(at(9));
   ASSERT_TRUE(second.show(line, {other}));
   EXPECT_THAT(start(9).servers_with_parts(), testing::ElementsAre(other)) << "a copy may bring some";
 }
 
-// As the first release wrote them. Its tables took no note of refused transactions, so they may have less.
-TEST_F(FolderState, the_file_of_a_durable_server_that_was_cut_in_a_change_opens) {
-  std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
-                             << "\nseqno:   -1\nsafe_to_bootstrap: 0\n# written by Hauberk\n"
-                                "# in doubt: these data are replaced by a copy, unless they are the newest\n"
-                                "# in the change at: 21\n# members: 646231 646232.\n";
-  const saved_position kept = file.load().value_or(saved_position());
-  EXPECT_TRUE(kept.is_in_doubt);
-  EXPECT_EQ(kept.change, 21U);
-  EXPECT_THAT(kept.members, testing::ElementsAre("db1", "db2"));
+TEST_F(FolderState, ddl_costs_two_writes_of_the_record_in_place) {
+  folder_state state = run();
+  const std::string file_before = os::stamp_of(file.path());
+  ASSERT_TRUE(state.begin_change(10));
+  const std::uint64_t size = os::size_of(record.path());
+  ASSERT_TRUE(state.end_change());
+  EXPECT_THAT(calls, testing::ElementsAre("write", "sync changes", "write"));
+  EXPECT_EQ(os::size_of(record.path()), size);
+  EXPECT_EQ(os::stamp_of(file.path()), file_before);
 }
 
-TEST_F(FolderState, files_of_the_first_release_open) {
-  const auto put = [&](const std::string& seqno) {
-    std::ofstream(file.path()) << "# GALERA saved state\nversion: 2.1\nuuid:    " << to_string(line)
-                               << "\nseqno:   " << seqno
-                               << "\nsafe_to_bootstrap: 0\n# written by Hauberk\n# servers: "
-                               << to_string(line) << "\n";
-  };
-  put("20");
-  EXPECT_EQ(start({}).here(), at(20));
-  EXPECT_EQ(start(18).here(), at(18)) << "its seqno cannot be told from one that was typed";
-  EXPECT_FALSE(start(18).is_apart());
-  EXPECT_EQ(start(25).here(), at(25));
-  EXPECT_THAT(start({}).servers_with_parts(), testing::ElementsAre(line));
-  put("-1");
-  EXPECT_EQ(start(18).here(), at(18));
+TEST_F(FolderState, a_start_and_a_departure_raise_the_generation) {
+  const auto generation = [this] { return record.load().value_or(node_record()).generation; };
+  folder_state state = run();
+  const std::uint64_t running = generation();
+  state.begin_leaving();
+  EXPECT_GT(generation(), running);
+  ASSERT_TRUE(state.stop(9, 9, false));
+  const std::uint64_t stopped = generation();
+  start(9);
+  EXPECT_GT(generation(), stopped);
+}
+
+TEST_F(FolderState, unverified_tables_change_no_file_until_they_are_opened) {
+  ASSERT_TRUE(run().stop(22, 20, false));
+  ASSERT_TRUE(start(10).is_unverified());
+  EXPECT_FALSE(start(22).is_apart()) << "the right tables are back";
+  ASSERT_TRUE(start(10).open());
+  EXPECT_TRUE(start(10).is_unverified());
+  EXPECT_TRUE(start(22).is_unverified());
+}
+
+TEST_F(FolderState, a_stop_in_doubt_gives_galera_no_position) {
+  folder_state state = run();
+  ASSERT_TRUE(state.set_apart(true) && state.stop(9, 9, false));
+  EXPECT_EQ(file.load(), grastate{uuid()});
+  EXPECT_EQ(start(9).verdict().is, data_verdict::kind::interrupted);
+}
+
+TEST_F(FolderState, a_backup_may_hide_ddl_also_after_a_start_that_fails) {
+  ASSERT_TRUE(file.save({line, 9}));
+  folder_state failing = start(9);
+  ASSERT_TRUE(failing.open() && failing.run());
+  folder_state next = start(9);
+  EXPECT_TRUE(next.may_hide_ddl());
+  EXPECT_FALSE(next.has_been_member());
+  ASSERT_TRUE(next.rule_out_ddl());
+  EXPECT_FALSE(start(9).may_hide_ddl());
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// What servers tell one another, and what is written down: keys, write sets, ballots, grastate.dat.
+// What servers tell one another: keys, write sets, ballots.
 #include <gtest/gtest.h>
 
 #include <fstream>
@@ -11,7 +11,6 @@
 #include "support/certificates.hpp"
 #include "wsrep/certify/key_path.hpp"
 #include "wsrep/certify/write_set.hpp"
-#include "wsrep/folder/position_file.hpp"
 #include "wsrep/options/allow_list.hpp"
 
 namespace hauberk::wsrep {
@@ -119,29 +118,6 @@ TEST(AllowList, answers_peers_that_come_at_once) {
   EXPECT_EQ(ask("10.0.0.2:4567"), std::nullopt);
   EXPECT_EQ(first.get(), std::nullopt);
   use_allow_list(nullptr);
-}
-
-TEST(PositionFile, is_read_as_it_was_written) {
-  const test::temp_dir folder;
-  const position_file file(folder.path());
-  EXPECT_FALSE(file.load());
-  const auto history = parse_uuid("5e4a500e-8129-44fa-be7f-46bd86e5d2ab");
-  ASSERT_TRUE(history);
-  ASSERT_TRUE(file.save({*history, 123'456'789, true}));
-  ASSERT_TRUE(file.save({*history, 7, true}));  // a shorter one in its place
-  auto got = file.load();
-  ASSERT_TRUE(got);
-  EXPECT_EQ(got->history, *history);
-  EXPECT_EQ(got->position, 7U);
-  EXPECT_TRUE(got->may_found);
-  EXPECT_TRUE(got->servers.empty());
-  ASSERT_TRUE(file.save({*history, {}, false, true, {*history, uuid{}}}));
-  got = file.load();
-  ASSERT_TRUE(got);
-  EXPECT_EQ(got->position, std::nullopt);
-  EXPECT_EQ(got->servers, (std::vector{*history, uuid{}}));
-  std::ofstream(folder / "grastate.dat") << "nonsense";
-  EXPECT_FALSE(file.load());
 }
 
 }  // namespace

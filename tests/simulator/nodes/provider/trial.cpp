@@ -78,14 +78,11 @@ bool has_saved_lost(const server& one) {
 }
 
 bool has_cut_alter(const server& one) {
-  return !one.is_up() &&
-         one.disk.read(position_file).value_or("").find("# before the change") != std::string::npos;
+  return !one.is_up() && record_in(one.disk.read(record_name)).has_before();
 }
 
 /// A server is Synced while it runs non-blocking DDL again whose client is gone.
-bool has_open_change(const server& one) {
-  return one.disk.read(position_file).value_or("").find("# open change") != std::string::npos;
-}
+bool has_open_change(const server& one) { return record_in(one.disk.read(record_name)).has_open(); }
 
 /// As operators of Galera try.
 void spare_copy(server& one) {
@@ -278,7 +275,7 @@ class trial {
         // Its tables may then be of a later history than its file, and a group that needs it rightly waits.
         const bool may_be_needed = site_.is_durable && (drawn_.machines == 2 || servers_[i].was_heavy);
         if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50) && !may_be_needed)
-          servers_[i].disk.remove("hauberk.outvoted.gvwstate.dat");
+          servers_[i].disk.remove(record_name);
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
         if (site_.is_stormy && has_cut_alter(servers_[i]) && chance_.percent(40))
           servers_[i].rebuild_tables();
@@ -458,7 +455,9 @@ class trial {
     // From its backup it would fail where another server alone has succeeded, and rightly be outvoted.
     const bool is_wiped = chance_.percent(25) || has_had_lone_success_;
     // The tables alone, and grastate.dat by hand. Backup programs wait for the end of DDL and of commits.
-    if (chance_.percent(30) && older.files[position_file].find("# in doubt") == std::string::npos) {
+    const wsrep::wire::Record record =
+        older.files.contains(record_name) ? record_in(older.files.at(record_name)) : wsrep::wire::Record();
+    if (chance_.percent(30) && !record.is_in_doubt() && !record.has_open()) {
       tables data = older.data;
       data.ends_with_commit = false;
       older = {{{position_file, written_by_hand(data.at)}}, data};

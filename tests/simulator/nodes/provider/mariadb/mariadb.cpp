@@ -49,10 +49,10 @@ mariadb::mariadb(process& in, const start_order& how)
   std::string line = says;
   std::ranges::replace(line, '\n', ' ');
   around_.time.say(home_.name, "has GTID " + store_.data.counter.text() + " in its tables, and " + line);
-  const bool is_in_alter = says.find("# open change") != std::string::npos;
-  if (is_in_alter) home_.reach(moment::started_in_alter);
-  if (!is_in_alter && says.find("# in doubt") != std::string::npos) home_.reach(moment::started_in_doubt);
-  if (says.find("# in the change") != std::string::npos) home_.reach(moment::started_in_change);
+  const wsrep::wire::Record record = record_in(home_.disk.read(record_name));
+  if (record.has_open()) home_.reach(moment::started_in_alter);
+  if (!record.has_open() && record.is_in_doubt()) home_.reach(moment::started_in_doubt);
+  if (record.has_change()) home_.reach(moment::started_in_change);
   const bool has_crashed = says.empty() || says.find("seqno:   -1") != std::string::npos;
   const bool is_asked = !how.lacks_position && (has_crashed || in.chance.percent(50));
   if (is_asked) start_text_ = "," + store_.data.counter.text();
