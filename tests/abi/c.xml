@@ -56,7 +56,6 @@
   <elf-symbol name='constant_HAUBERK_TEXT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_TIMED_OUT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_UNKNOWN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
-  <elf-symbol name='constant_HAUBERK_VERSION_NUMBER' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_FINISH' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_READ' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_WRITE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -223,9 +222,6 @@
   </array-type-def>
   <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='16' id='49f79167'>
    <subrange length='2' type-id='f0981eeb' id='52efc4ef' />
-  </array-type-def>
-  <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='2416' id='0a990304'>
-   <subrange length='302' type-id='f0981eeb' id='301ce40c' />
   </array-type-def>
   <array-type-def dimensions='1' type-id='a84c031d' size-in-bits='24' id='4df9d64a'>
    <subrange length='3' type-id='f0981eeb' id='56f209d2' />
@@ -1047,7 +1043,6 @@
   <pointer-type-def type-id='89feb1ec' size-in-bits='64' id='01f1dab2' />
   <pointer-type-def type-id='664ac0b7' size-in-bits='64' id='a4ad3727' />
   <pointer-type-def type-id='49f79167' size-in-bits='64' id='bdb9bc37' />
-  <pointer-type-def type-id='0a990304' size-in-bits='64' id='dce0016a' />
   <pointer-type-def type-id='4df9d64a' size-in-bits='64' id='204c7920' />
   <pointer-type-def type-id='8e0573fd' size-in-bits='64' id='69955b75' />
   <pointer-type-def type-id='4a08da88' size-in-bits='64' id='2df02d06' />
@@ -1616,10 +1611,6 @@
   </function-decl>
   <function-decl name='constant_HAUBERK_LOG_DEBUG' mangled-name='constant_HAUBERK_LOG_DEBUG' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_DEBUG'>
    <parameter type-id='2df02d06' />
-   <return type-id='48b5725f' />
-  </function-decl>
-  <function-decl name='constant_HAUBERK_VERSION_NUMBER' mangled-name='constant_HAUBERK_VERSION_NUMBER' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_VERSION_NUMBER'>
-   <parameter type-id='dce0016a' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_abi_in_HAUBERK_1' mangled-name='hauberk_abi_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_abi_in_HAUBERK_1'>

@@ -97,7 +97,8 @@ def c_source(library):
     constants = re.findall(r"\b(HAUBERK_\w+) =|#define (HAUBERK_\w+) [(\d]",
                            text)
     lines += [f"void constant_{name}(char (*value_and_2)[{name} + 2]) {{}}"
-              for name in map("".join, constants) if name != "HAUBERK_ABI"]
+              for name in map("".join, constants)
+              if name not in ("HAUBERK_ABI", "HAUBERK_VERSION_NUMBER")]
     lines += [f"void {name}_in_{version.replace('.', '_')}"
               f"(__typeof__({name})* one) {{}}"
               for name, version in sorted(library.symbols.items())

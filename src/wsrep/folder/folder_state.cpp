@@ -37,7 +37,7 @@ bool folder_state::start(const folder_facts& facts, const data_verdict& verdict,
   now_.generation = generation;
 
   const bool is_trusted = here_ && !is_unverified() && verdict.because != data_cause::from_galera;
-  if (is_trusted) return write(record_to_write());
+  if (is_trusted) return write(facts.record && verdict.does_record_fit ? *facts.record : record_to_write());
   written_ = facts.record;
   // A process that was killed may not have synced it, and what this server tells others rests on it.
   return !has_given_up() || !facts.record || disk_.write(*facts.record);

@@ -126,7 +126,7 @@ TEST_F(FolderState, galera_reads_the_position_of_the_tables) {
 
 TEST_F(FolderState, a_crash_in_a_change_of_the_schema_leaves_the_position_and_a_doubt) {
   folder_state state = run();
-  ASSERT_TRUE(state.begin_change(43));
+  ASSERT_TRUE(state.begin_change(10));
   EXPECT_EQ(start(9).here(), at(9));
   EXPECT_TRUE(start(9).is_apart());
   calls.clear();

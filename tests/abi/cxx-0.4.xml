@@ -2,6 +2,7 @@
  <elf-function-symbols>
   <elf-symbol name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk14error_categoryEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk16noted_generationERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk18condition_categoryEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group10force_halfENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group10set_optionESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -151,6 +152,7 @@
   <elf-symbol name='type_service' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_state_machine' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_state_request' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_state_verdict' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_stream' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_stream_wait' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_uuid' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -196,6 +198,7 @@
   <pointer-type-def type-id='6efc7bd4' size-in-bits='64' id='c626191e' />
   <pointer-type-def type-id='e1bb24a8' size-in-bits='64' id='5f0df7ea' />
   <pointer-type-def type-id='ea2a2923' size-in-bits='64' id='5dfbdda7' />
+  <pointer-type-def type-id='47f688e7' size-in-bits='64' id='f5fd88a3' />
   <pointer-type-def type-id='227ddad6' size-in-bits='64' id='30b06c58' />
   <pointer-type-def type-id='8c1915cf' size-in-bits='64' id='6052cbb3' />
   <pointer-type-def type-id='7860108d' size-in-bits='64' id='2b299df1' />
@@ -370,6 +373,7 @@
   <reference-type-def kind='lvalue' type-id='67c88986' size-in-bits='64' id='7716c3d8' />
   <pointer-type-def type-id='67c88986' size-in-bits='64' id='7316bd8c' />
   <pointer-type-def type-id='e9bf74ca' size-in-bits='64' id='34830ac8' />
+  <pointer-type-def type-id='44dc9477' size-in-bits='64' id='8beaadb4' />
   <reference-type-def kind='lvalue' type-id='e685bccf' size-in-bits='64' id='d2a6e513' />
   <pointer-type-def type-id='8d51b663' size-in-bits='64' id='a204f4df' />
   <reference-type-def kind='rvalue' type-id='e685bccf' size-in-bits='64' id='d1bad26f' />
@@ -574,6 +578,10 @@
    <parameter type-id='8f897bf0' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='type_state_verdict' mangled-name='type_state_verdict' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_verdict'>
+   <parameter type-id='8beaadb4' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
    <parameter type-id='dea6f7f7' />
    <return type-id='48b5725f' />
@@ -600,6 +608,10 @@
   </function-decl>
   <function-decl name='symbol_ZN7hauberk14error_categoryEv' mangled-name='symbol_ZN7hauberk14error_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk14error_categoryEv'>
    <parameter type-id='64924c0e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk16noted_generationERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE' mangled-name='symbol_ZN7hauberk16noted_generationERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk16noted_generationERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEE'>
+   <parameter type-id='f5fd88a3' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk18condition_categoryEv' mangled-name='symbol_ZN7hauberk18condition_categoryEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk18condition_categoryEv'>
@@ -1028,6 +1040,299 @@
    <parameter type-id='12065316' />
    <return type-id='48b5725f' />
   </function-decl>
+  <namespace-decl name='std'>
+   <class-decl name='error_code' size-in-bits='128' visibility='default' id='f9c62964'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
+    </data-member>
+    <data-member access='private' layout-offset-in-bits='64'>
+     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='error_condition' size-in-bits='128' visibility='default' id='7560c2ae'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
+    </data-member>
+    <data-member access='private' layout-offset-in-bits='64'>
+     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='partial_ordering' size-in-bits='8' visibility='default' id='7ce07458'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='stop_source' size-in-bits='64' visibility='default' id='7f2cb86e'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='stop_token' size-in-bits='64' visibility='default' id='fb5eaf68'>
+    <member-type access='private'>
+     <class-decl name='_Stop_cb' size-in-bits='320' is-struct='yes' visibility='default' id='f41f111b'>
+      <member-type access='public'>
+       <typedef-decl name='__cb_type' type-id='c00ac390' id='6260f960' />
+      </member-type>
+      <data-member access='public' layout-offset-in-bits='0'>
+       <var-decl name='_M_callback' type-id='90c27af1' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+       <var-decl name='_M_prev' type-id='297add8b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+       <var-decl name='_M_next' type-id='297add8b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='192'>
+       <var-decl name='_M_destroyed' type-id='d8e6b335' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='256'>
+       <var-decl name='_M_done' type-id='d947f8d1' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <member-type access='private'>
+     <class-decl name='_Stop_state_ref' size-in-bits='64' is-struct='yes' visibility='default' id='b2bc210d'>
+      <data-member access='private' layout-offset-in-bits='0'>
+       <var-decl name='_M_ptr' type-id='5d63be3a' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <member-type access='private'>
+     <class-decl name='_Stop_state_t' size-in-bits='192' is-struct='yes' visibility='default' id='5866098c'>
+      <member-type access='public'>
+       <typedef-decl name='value_type' type-id='8f92235e' id='67481abb' />
+      </member-type>
+      <data-member access='public' static='yes'>
+       <var-decl name='_S_stop_requested_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t21_S_stop_requested_bitE' visibility='default' />
+      </data-member>
+      <data-member access='public' static='yes'>
+       <var-decl name='_S_locked_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t13_S_locked_bitE' visibility='default' />
+      </data-member>
+      <data-member access='public' static='yes'>
+       <var-decl name='_S_ssrc_counter_inc' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t19_S_ssrc_counter_incE' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='0'>
+       <var-decl name='_M_owners' type-id='86de309b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='32'>
+       <var-decl name='_M_value' type-id='86de309b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='64'>
+       <var-decl name='_M_head' type-id='297add8b' visibility='default' />
+      </data-member>
+      <data-member access='public' layout-offset-in-bits='128'>
+       <var-decl name='_M_requester' type-id='960769c3' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='strong_ordering' size-in-bits='8' visibility='default' id='7896f56e'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='thread' size-in-bits='64' visibility='default' id='b7e6cf2a'>
+    <member-type access='public'>
+     <class-decl name='id' size-in-bits='64' visibility='default' id='960769c3'>
+      <data-member access='private' layout-offset-in-bits='0'>
+       <var-decl name='_M_thread' type-id='cbced2fe' visibility='default' />
+      </data-member>
+     </class-decl>
+    </member-type>
+    <member-type access='public'>
+     <typedef-decl name='_State_ptr' type-id='a90654e6' id='356cf502' />
+    </member-type>
+    <member-type access='public'>
+     <typedef-decl name='native_handle_type' type-id='8836a4cc' id='cbced2fe' />
+    </member-type>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_id' type-id='960769c3' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='weak_ordering' size-in-bits='8' visibility='default' id='f668db9b'>
+    <data-member access='private' layout-offset-in-bits='0'>
+     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
+    </data-member>
+   </class-decl>
+   <enum-decl name='memory_order' id='2c6d7c89'>
+    <underlying-type type-id='9cac1fee' />
+    <enumerator name='relaxed' value='0' />
+    <enumerator name='consume' value='1' />
+    <enumerator name='acquire' value='2' />
+    <enumerator name='release' value='3' />
+    <enumerator name='acq_rel' value='4' />
+    <enumerator name='seq_cst' value='5' />
+   </enum-decl>
+   <class-decl name='__cow_string' size-in-bits='64' is-struct='yes' visibility='default' id='936000dd'>
+    <member-type access='public'>
+     <union-decl name='__anonymous_union__' size-in-bits='64' is-anonymous='yes' visibility='default' id='ac5ab595'>
+      <data-member access='public'>
+       <var-decl name='_M_p' type-id='80f4b756' visibility='default' />
+      </data-member>
+      <data-member access='public'>
+       <var-decl name='_M_bytes' type-id='8e100159' visibility='default' />
+      </data-member>
+     </union-decl>
+    </member-type>
+    <data-member access='public' layout-offset-in-bits='0'>
+     <var-decl name='' type-id='ac5ab595' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='atomic&lt;unsigned int&gt;' size-in-bits='32' is-struct='yes' visibility='default' id='86de309b'>
+    <base-class access='public' layout-offset-in-bits='0' type-id='671ca727' />
+    <member-type access='public'>
+     <typedef-decl name='__integral_type' type-id='f0981eed' id='34e6b0ab' />
+    </member-type>
+    <data-member access='public' static='yes'>
+     <var-decl name='is_always_lock_free' type-id='4ab96a04' mangled-name='_ZNSt6atomicIjE19is_always_lock_freeE' visibility='default' />
+    </data-member>
+   </class-decl>
+   <class-decl name='nostopstate_t' size-in-bits='8' is-struct='yes' visibility='default' id='54598885' />
+   <typedef-decl name='binary_semaphore' type-id='ab5c7009' id='d947f8d1' />
+   <typedef-decl name='istream' type-id='e743ea37' id='9c92b264' />
+   <typedef-decl name='ostream' type-id='774b367d' id='a8e08226' />
+   <typedef-decl name='size_t' type-id='f0981eeb' id='7a51dc7f' />
+   <typedef-decl name='string' type-id='78905d30' id='4a30a7f0' />
+   <typedef-decl name='string_view' type-id='f4620fdb' id='edda6ac0' />
+   <class-decl name='basic_istream&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='e743ea37' />
+   <class-decl name='basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='774b367d' />
+   <class-decl name='basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='f4620fdb' />
+   <class-decl name='counting_semaphore&lt;1&gt;' visibility='default' is-declaration-only='yes' id='ab5c7009' />
+   <class-decl name='function&lt;bool(const std::function&lt;hauberk::result&lt;void&gt;(long unsigned int, const std::function&lt;void(const std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt;&amp;)&gt;&amp;)&gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2448cf7f' />
+   <class-decl name='function&lt;hauberk::application_progress()&gt;' visibility='default' is-declaration-only='yes' id='f26e7b8d' />
+   <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
+   <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
+   <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
+   <class-decl name='function&lt;std::optional&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;(const hauberk::peer&amp;)&gt;' visibility='default' is-declaration-only='yes' id='743f5312' />
+   <class-decl name='function&lt;std::vector&lt;hauberk::donor_request, std::allocator&lt;hauberk::donor_request&gt; &gt;(const std::vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='8d4cb3da' />
+   <class-decl name='function&lt;void()&gt;' visibility='default' is-declaration-only='yes' id='6554d85b' />
+   <class-decl name='function&lt;void(const hauberk::log_line&amp;)&gt;' visibility='default' is-declaration-only='yes' id='9bbee553' />
+   <class-decl name='function&lt;void(const hauberk::outcome&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2584a5f2' />
+   <class-decl name='function&lt;void(const hauberk::view&amp;, const std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='66be8489' />
+   <class-decl name='function&lt;void(hauberk::log_level, std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='f0c6c81a' />
+   <class-decl name='function&lt;void(hauberk::result&lt;hauberk::stream&gt;)&gt;' visibility='default' is-declaration-only='yes' id='656b26c2' />
+   <class-decl name='function&lt;void(hauberk::result&lt;long unsigned int&gt;)&gt;' visibility='default' is-declaration-only='yes' id='0a5175e6' />
+   <class-decl name='function&lt;void(hauberk::result&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='926ecabf' />
+   <class-decl name='function&lt;void(hauberk::result&lt;void&gt;)&gt;' visibility='default' is-declaration-only='yes' id='31e76c3a' />
+   <class-decl name='function&lt;void(std::basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='26df205f' />
+   <class-decl name='function&lt;void(std::function&lt;hauberk::result&lt;void&gt;()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='f1e33e9c' />
+   <class-decl name='function&lt;void(std::function&lt;void()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='dae125b7' />
+   <class-decl name='optional&lt;hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='1718649a' />
+   <class-decl name='optional&lt;hauberk::fragment&gt;' visibility='default' is-declaration-only='yes' id='da9fc1c8' />
+   <class-decl name='optional&lt;hauberk::recovered_position&gt;' visibility='default' is-declaration-only='yes' id='e2dbef5b' />
+   <class-decl name='optional&lt;hauberk::uuid&gt;' visibility='default' is-declaration-only='yes' id='8f69b515' />
+   <class-decl name='optional&lt;hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='b7f8c73b' />
+   <class-decl name='optional&lt;long unsigned int&gt;' visibility='default' is-declaration-only='yes' id='b314a688' />
+   <class-decl name='optional&lt;std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt; &gt;' visibility='default' is-declaration-only='yes' id='d1968006' />
+   <class-decl name='shared_ptr&lt;const hauberk::config::values&gt;' visibility='default' is-declaration-only='yes' id='8069eca5' />
+   <class-decl name='shared_ptr&lt;const hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='e56ddf66' />
+   <class-decl name='shared_ptr&lt;const std::atomic&lt;long unsigned int&gt; &gt;' visibility='default' is-declaration-only='yes' id='05ced687' />
+   <class-decl name='shared_ptr&lt;hauberk::service::impl&gt;' visibility='default' is-declaration-only='yes' id='793d17f3' />
+   <class-decl name='shared_ptr&lt;void const&gt;' visibility='default' is-declaration-only='yes' id='66b095cf' />
+   <class-decl name='span&lt;const hauberk::log_field, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='ed6c9b93' />
+   <class-decl name='span&lt;const std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='5111082b' />
+   <class-decl name='span&lt;const std::span&lt;const std::byte, 18446744073709551615&gt;, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='59982c8a' />
+   <class-decl name='span&lt;std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='89124fba' />
+   <class-decl name='unique_ptr&lt;hauberk::group::impl, std::default_delete&lt;hauberk::group::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='b44d2d90' />
+   <class-decl name='unique_ptr&lt;hauberk::stream::impl, std::default_delete&lt;hauberk::stream::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='76459134' />
+   <class-decl name='unique_ptr&lt;std::thread::_State, std::default_delete&lt;std::thread::_State&gt; &gt;' visibility='default' is-declaration-only='yes' id='a90654e6' />
+   <class-decl name='variant&lt;double, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bfc5d418' />
+   <class-decl name='variant&lt;hauberk::config, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='c43e4e0b' />
+   <class-decl name='variant&lt;hauberk::group, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='d58e945a' />
+   <class-decl name='variant&lt;hauberk::recovered_position, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='137d51ea' />
+   <class-decl name='variant&lt;hauberk::service, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bd95e7fe' />
+   <class-decl name='variant&lt;hauberk::stream, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='862e7d59' />
+   <class-decl name='variant&lt;long unsigned int, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='f3901209' />
+   <class-decl name='variant&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='29b075f8' />
+   <class-decl name='vector&lt;hauberk::link_row, std::allocator&lt;hauberk::link_row&gt; &gt;' visibility='default' is-declaration-only='yes' id='18aa01d1' />
+   <class-decl name='vector&lt;hauberk::member, std::allocator&lt;hauberk::member&gt; &gt;' visibility='default' is-declaration-only='yes' id='17473751' />
+   <class-decl name='vector&lt;hauberk::option_info, std::allocator&lt;hauberk::option_info&gt; &gt;' visibility='default' is-declaration-only='yes' id='817de4dd' />
+   <class-decl name='vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;' visibility='default' is-declaration-only='yes' id='d2fbbdeb' />
+   <class-decl name='__atomic_base&lt;unsigned int&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='671ca727' />
+   <class-decl name='array&lt;long unsigned int, 21&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='581f079c' />
+   <class-decl name='array&lt;unsigned char, 16&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='192ef395' />
+   <namespace-decl name='chrono'>
+    <typedef-decl name='milliseconds' type-id='5f3c4d5a' id='4b67e424' />
+    <typedef-decl name='nanoseconds' type-id='7efc69aa' id='c682eaa9' />
+    <typedef-decl name='sys_time' type-id='8092b0df' id='26813a11' />
+    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000000000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='7efc69aa' />
+    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='5f3c4d5a' />
+    <class-decl name='time_point&lt;std::chrono::_V2::system_clock, std::chrono::duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='8092b0df' />
+   </namespace-decl>
+   <namespace-decl name='__cmp_cat'>
+    <enum-decl name='_Ncmp' id='aac12c75'>
+     <underlying-type type-id='4aba8549' />
+     <enumerator name='_Unordered' value='2' />
+    </enum-decl>
+    <enum-decl name='_Ord' id='915f6976'>
+     <underlying-type type-id='4aba8549' />
+     <enumerator name='equivalent' value='0' />
+     <enumerator name='less' value='-1' />
+     <enumerator name='greater' value='1' />
+    </enum-decl>
+    <typedef-decl name='type' type-id='28577a57' id='c483ef3e' />
+   </namespace-decl>
+   <namespace-decl name='_V2'>
+    <class-decl name='error_category' size-in-bits='64' visibility='default' id='494bb0a0'>
+     <member-function access='public' destructor='yes' vtable-offset='-1'>
+      <function-decl name='~error_category' mangled-name='_ZNSt3_V214error_categoryD4Ev' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='77b20e86' is-artificial='yes' />
+       <parameter type-id='95e97e5e' is-artificial='yes' />
+       <return type-id='48b5725f' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='2'>
+      <function-decl name='name' mangled-name='_ZNKSt3_V214error_category4nameEv' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <return type-id='80f4b756' />
+      </function-decl>
+     </member-function>
+     <member-function access='private' const='yes' vtable-offset='3'>
+      <function-decl name='_M_message' mangled-name='_ZNKSt3_V214error_category10_M_messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='936000dd' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='4'>
+      <function-decl name='message' mangled-name='_ZNKSt3_V214error_category7messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='4a30a7f0' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='5'>
+      <function-decl name='default_error_condition' mangled-name='_ZNKSt3_V214error_category23default_error_conditionEi' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='7560c2ae' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='6'>
+      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentEiRKSt15error_condition' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='95e97e5e' />
+       <parameter type-id='8c214c83' />
+       <return type-id='c894953d' />
+      </function-decl>
+     </member-function>
+     <member-function access='public' const='yes' vtable-offset='7'>
+      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentERKSt10error_codei' visibility='default' binding='global' size-in-bits='64'>
+       <parameter type-id='74bf98ad' is-artificial='yes' />
+       <parameter type-id='42ca06bb' />
+       <parameter type-id='95e97e5e' />
+       <return type-id='c894953d' />
+      </function-decl>
+     </member-function>
+    </class-decl>
+   </namespace-decl>
+   <namespace-decl name='__cxx11'>
+    <class-decl name='basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='78905d30' />
+   </namespace-decl>
+  </namespace-decl>
   <namespace-decl name='hauberk'>
    <class-decl name='config' size-in-bits='128' visibility='default' id='8ae1361d'>
     <member-type access='private'>
@@ -1283,6 +1588,15 @@
     <enumerator name='activated' value='1' />
     <enumerator name='aborted' value='2' />
    </enum-decl>
+   <enum-decl name='state_verdict' id='44dc9477'>
+    <underlying-type type-id='4aba8549' />
+    <enumerator name='unchecked' value='0' />
+    <enumerator name='verified' value='1' />
+    <enumerator name='backup' value='2' />
+    <enumerator name='lost' value='3' />
+    <enumerator name='unverified' value='4' />
+    <enumerator name='foreign' value='5' />
+   </enum-decl>
    <class-decl name='application_progress' size-in-bits='128' is-struct='yes' visibility='default' id='294eeedb'>
     <data-member access='public' layout-offset-in-bits='0'>
      <var-decl name='applied' type-id='e0f1fa4c' visibility='default' />
@@ -1396,7 +1710,7 @@
      <var-decl name='sum_ns' type-id='9c313c2d' visibility='default' />
     </data-member>
    </class-decl>
-   <class-decl name='host' size-in-bits='3648' is-struct='yes' visibility='default' id='76edbb99'>
+   <class-decl name='host' size-in-bits='3776' is-struct='yes' visibility='default' id='76edbb99'>
     <member-type access='public'>
      <typedef-decl name='state_taker' type-id='6b1e898d' id='6deef2db' />
     </member-type>
@@ -1456,6 +1770,12 @@
     </data-member>
     <data-member access='public' layout-offset-in-bits='3584'>
      <var-decl name='asks_for_copy' type-id='c894953d' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='3592'>
+     <var-decl name='state' type-id='44dc9477' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='3648'>
+     <var-decl name='generation' type-id='05ced687' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='link_row' size-in-bits='1984' is-struct='yes' visibility='default' id='165faa50'>
@@ -1928,298 +2248,6 @@
    <typedef-decl name='position_t' type-id='9c313c2d' id='e0f1fa4c' />
    <typedef-decl name='ticket_t' type-id='9c313c2d' id='ad3630b3' />
   </namespace-decl>
-  <namespace-decl name='std'>
-   <class-decl name='error_code' size-in-bits='128' visibility='default' id='f9c62964'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
-    </data-member>
-    <data-member access='private' layout-offset-in-bits='64'>
-     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='error_condition' size-in-bits='128' visibility='default' id='7560c2ae'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='95e97e5e' visibility='default' />
-    </data-member>
-    <data-member access='private' layout-offset-in-bits='64'>
-     <var-decl name='_M_cat' type-id='74bf98ad' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='partial_ordering' size-in-bits='8' visibility='default' id='7ce07458'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='stop_source' size-in-bits='64' visibility='default' id='7f2cb86e'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='stop_token' size-in-bits='64' visibility='default' id='fb5eaf68'>
-    <member-type access='private'>
-     <class-decl name='_Stop_cb' size-in-bits='320' is-struct='yes' visibility='default' id='f41f111b'>
-      <member-type access='public'>
-       <typedef-decl name='__cb_type' type-id='c00ac390' id='6260f960' />
-      </member-type>
-      <data-member access='public' layout-offset-in-bits='0'>
-       <var-decl name='_M_callback' type-id='90c27af1' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='64'>
-       <var-decl name='_M_prev' type-id='297add8b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='128'>
-       <var-decl name='_M_next' type-id='297add8b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='192'>
-       <var-decl name='_M_destroyed' type-id='d8e6b335' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='256'>
-       <var-decl name='_M_done' type-id='d947f8d1' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <member-type access='private'>
-     <class-decl name='_Stop_state_ref' size-in-bits='64' is-struct='yes' visibility='default' id='b2bc210d'>
-      <data-member access='private' layout-offset-in-bits='0'>
-       <var-decl name='_M_ptr' type-id='5d63be3a' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <member-type access='private'>
-     <class-decl name='_Stop_state_t' size-in-bits='192' is-struct='yes' visibility='default' id='5866098c'>
-      <member-type access='public'>
-       <typedef-decl name='value_type' type-id='8f92235e' id='67481abb' />
-      </member-type>
-      <data-member access='public' static='yes'>
-       <var-decl name='_S_stop_requested_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t21_S_stop_requested_bitE' visibility='default' />
-      </data-member>
-      <data-member access='public' static='yes'>
-       <var-decl name='_S_locked_bit' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t13_S_locked_bitE' visibility='default' />
-      </data-member>
-      <data-member access='public' static='yes'>
-       <var-decl name='_S_ssrc_counter_inc' type-id='43ac9f2b' mangled-name='_ZNSt10stop_token13_Stop_state_t19_S_ssrc_counter_incE' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='0'>
-       <var-decl name='_M_owners' type-id='86de309b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='32'>
-       <var-decl name='_M_value' type-id='86de309b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='64'>
-       <var-decl name='_M_head' type-id='297add8b' visibility='default' />
-      </data-member>
-      <data-member access='public' layout-offset-in-bits='128'>
-       <var-decl name='_M_requester' type-id='960769c3' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_state' type-id='b2bc210d' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='strong_ordering' size-in-bits='8' visibility='default' id='7896f56e'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='thread' size-in-bits='64' visibility='default' id='b7e6cf2a'>
-    <member-type access='public'>
-     <class-decl name='id' size-in-bits='64' visibility='default' id='960769c3'>
-      <data-member access='private' layout-offset-in-bits='0'>
-       <var-decl name='_M_thread' type-id='cbced2fe' visibility='default' />
-      </data-member>
-     </class-decl>
-    </member-type>
-    <member-type access='public'>
-     <typedef-decl name='_State_ptr' type-id='a90654e6' id='356cf502' />
-    </member-type>
-    <member-type access='public'>
-     <typedef-decl name='native_handle_type' type-id='8836a4cc' id='cbced2fe' />
-    </member-type>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_id' type-id='960769c3' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='weak_ordering' size-in-bits='8' visibility='default' id='f668db9b'>
-    <data-member access='private' layout-offset-in-bits='0'>
-     <var-decl name='_M_value' type-id='c483ef3e' visibility='default' />
-    </data-member>
-   </class-decl>
-   <enum-decl name='memory_order' id='2c6d7c89'>
-    <underlying-type type-id='9cac1fee' />
-    <enumerator name='relaxed' value='0' />
-    <enumerator name='consume' value='1' />
-    <enumerator name='acquire' value='2' />
-    <enumerator name='release' value='3' />
-    <enumerator name='acq_rel' value='4' />
-    <enumerator name='seq_cst' value='5' />
-   </enum-decl>
-   <class-decl name='__cow_string' size-in-bits='64' is-struct='yes' visibility='default' id='936000dd'>
-    <member-type access='public'>
-     <union-decl name='__anonymous_union__' size-in-bits='64' is-anonymous='yes' visibility='default' id='ac5ab595'>
-      <data-member access='public'>
-       <var-decl name='_M_p' type-id='80f4b756' visibility='default' />
-      </data-member>
-      <data-member access='public'>
-       <var-decl name='_M_bytes' type-id='8e100159' visibility='default' />
-      </data-member>
-     </union-decl>
-    </member-type>
-    <data-member access='public' layout-offset-in-bits='0'>
-     <var-decl name='' type-id='ac5ab595' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='atomic&lt;unsigned int&gt;' size-in-bits='32' is-struct='yes' visibility='default' id='86de309b'>
-    <base-class access='public' layout-offset-in-bits='0' type-id='671ca727' />
-    <member-type access='public'>
-     <typedef-decl name='__integral_type' type-id='f0981eed' id='34e6b0ab' />
-    </member-type>
-    <data-member access='public' static='yes'>
-     <var-decl name='is_always_lock_free' type-id='4ab96a04' mangled-name='_ZNSt6atomicIjE19is_always_lock_freeE' visibility='default' />
-    </data-member>
-   </class-decl>
-   <class-decl name='nostopstate_t' size-in-bits='8' is-struct='yes' visibility='default' id='54598885' />
-   <typedef-decl name='binary_semaphore' type-id='ab5c7009' id='d947f8d1' />
-   <typedef-decl name='istream' type-id='e743ea37' id='9c92b264' />
-   <typedef-decl name='ostream' type-id='774b367d' id='a8e08226' />
-   <typedef-decl name='size_t' type-id='f0981eeb' id='7a51dc7f' />
-   <typedef-decl name='string' type-id='78905d30' id='4a30a7f0' />
-   <typedef-decl name='string_view' type-id='f4620fdb' id='edda6ac0' />
-   <class-decl name='basic_istream&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='e743ea37' />
-   <class-decl name='basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='774b367d' />
-   <class-decl name='basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='f4620fdb' />
-   <class-decl name='counting_semaphore&lt;1&gt;' visibility='default' is-declaration-only='yes' id='ab5c7009' />
-   <class-decl name='function&lt;bool(const std::function&lt;hauberk::result&lt;void&gt;(long unsigned int, const std::function&lt;void(const std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt;&amp;)&gt;&amp;)&gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2448cf7f' />
-   <class-decl name='function&lt;hauberk::application_progress()&gt;' visibility='default' is-declaration-only='yes' id='f26e7b8d' />
-   <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
-   <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
-   <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
-   <class-decl name='function&lt;std::optional&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;(const hauberk::peer&amp;)&gt;' visibility='default' is-declaration-only='yes' id='743f5312' />
-   <class-decl name='function&lt;std::vector&lt;hauberk::donor_request, std::allocator&lt;hauberk::donor_request&gt; &gt;(const std::vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='8d4cb3da' />
-   <class-decl name='function&lt;void()&gt;' visibility='default' is-declaration-only='yes' id='6554d85b' />
-   <class-decl name='function&lt;void(const hauberk::log_line&amp;)&gt;' visibility='default' is-declaration-only='yes' id='9bbee553' />
-   <class-decl name='function&lt;void(const hauberk::outcome&amp;)&gt;' visibility='default' is-declaration-only='yes' id='2584a5f2' />
-   <class-decl name='function&lt;void(const hauberk::view&amp;, const std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='66be8489' />
-   <class-decl name='function&lt;void(hauberk::log_level, std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='f0c6c81a' />
-   <class-decl name='function&lt;void(hauberk::result&lt;hauberk::stream&gt;)&gt;' visibility='default' is-declaration-only='yes' id='656b26c2' />
-   <class-decl name='function&lt;void(hauberk::result&lt;long unsigned int&gt;)&gt;' visibility='default' is-declaration-only='yes' id='0a5175e6' />
-   <class-decl name='function&lt;void(hauberk::result&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='926ecabf' />
-   <class-decl name='function&lt;void(hauberk::result&lt;void&gt;)&gt;' visibility='default' is-declaration-only='yes' id='31e76c3a' />
-   <class-decl name='function&lt;void(std::basic_ostream&lt;char, std::char_traits&lt;char&gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='26df205f' />
-   <class-decl name='function&lt;void(std::function&lt;hauberk::result&lt;void&gt;()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='f1e33e9c' />
-   <class-decl name='function&lt;void(std::function&lt;void()&gt;)&gt;' visibility='default' is-declaration-only='yes' id='dae125b7' />
-   <class-decl name='optional&lt;hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='1718649a' />
-   <class-decl name='optional&lt;hauberk::fragment&gt;' visibility='default' is-declaration-only='yes' id='da9fc1c8' />
-   <class-decl name='optional&lt;hauberk::recovered_position&gt;' visibility='default' is-declaration-only='yes' id='e2dbef5b' />
-   <class-decl name='optional&lt;hauberk::uuid&gt;' visibility='default' is-declaration-only='yes' id='8f69b515' />
-   <class-decl name='optional&lt;hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='b7f8c73b' />
-   <class-decl name='optional&lt;long unsigned int&gt;' visibility='default' is-declaration-only='yes' id='b314a688' />
-   <class-decl name='optional&lt;std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt; &gt;' visibility='default' is-declaration-only='yes' id='d1968006' />
-   <class-decl name='shared_ptr&lt;const hauberk::config::values&gt;' visibility='default' is-declaration-only='yes' id='8069eca5' />
-   <class-decl name='shared_ptr&lt;const hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='e56ddf66' />
-   <class-decl name='shared_ptr&lt;hauberk::service::impl&gt;' visibility='default' is-declaration-only='yes' id='793d17f3' />
-   <class-decl name='shared_ptr&lt;void const&gt;' visibility='default' is-declaration-only='yes' id='66b095cf' />
-   <class-decl name='span&lt;const hauberk::log_field, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='ed6c9b93' />
-   <class-decl name='span&lt;const std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='5111082b' />
-   <class-decl name='span&lt;const std::span&lt;const std::byte, 18446744073709551615&gt;, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='59982c8a' />
-   <class-decl name='span&lt;std::byte, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='89124fba' />
-   <class-decl name='unique_ptr&lt;hauberk::group::impl, std::default_delete&lt;hauberk::group::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='b44d2d90' />
-   <class-decl name='unique_ptr&lt;hauberk::stream::impl, std::default_delete&lt;hauberk::stream::impl&gt; &gt;' visibility='default' is-declaration-only='yes' id='76459134' />
-   <class-decl name='unique_ptr&lt;std::thread::_State, std::default_delete&lt;std::thread::_State&gt; &gt;' visibility='default' is-declaration-only='yes' id='a90654e6' />
-   <class-decl name='variant&lt;double, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bfc5d418' />
-   <class-decl name='variant&lt;hauberk::config, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='c43e4e0b' />
-   <class-decl name='variant&lt;hauberk::group, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='d58e945a' />
-   <class-decl name='variant&lt;hauberk::recovered_position, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='137d51ea' />
-   <class-decl name='variant&lt;hauberk::service, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='bd95e7fe' />
-   <class-decl name='variant&lt;hauberk::stream, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='862e7d59' />
-   <class-decl name='variant&lt;long unsigned int, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='f3901209' />
-   <class-decl name='variant&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, hauberk::error&gt;' visibility='default' is-declaration-only='yes' id='29b075f8' />
-   <class-decl name='vector&lt;hauberk::link_row, std::allocator&lt;hauberk::link_row&gt; &gt;' visibility='default' is-declaration-only='yes' id='18aa01d1' />
-   <class-decl name='vector&lt;hauberk::member, std::allocator&lt;hauberk::member&gt; &gt;' visibility='default' is-declaration-only='yes' id='17473751' />
-   <class-decl name='vector&lt;hauberk::option_info, std::allocator&lt;hauberk::option_info&gt; &gt;' visibility='default' is-declaration-only='yes' id='817de4dd' />
-   <class-decl name='vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;' visibility='default' is-declaration-only='yes' id='d2fbbdeb' />
-   <class-decl name='__atomic_base&lt;unsigned int&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='671ca727' />
-   <class-decl name='array&lt;long unsigned int, 21&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='581f079c' />
-   <class-decl name='array&lt;unsigned char, 16&gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='192ef395' />
-   <namespace-decl name='chrono'>
-    <typedef-decl name='milliseconds' type-id='5f3c4d5a' id='4b67e424' />
-    <typedef-decl name='nanoseconds' type-id='7efc69aa' id='c682eaa9' />
-    <typedef-decl name='sys_time' type-id='8092b0df' id='26813a11' />
-    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000000000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='7efc69aa' />
-    <class-decl name='duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='5f3c4d5a' />
-    <class-decl name='time_point&lt;std::chrono::_V2::system_clock, std::chrono::duration&lt;long int, std::ratio&lt;1, 1000&gt; &gt; &gt;' is-struct='yes' visibility='default' is-declaration-only='yes' id='8092b0df' />
-   </namespace-decl>
-   <namespace-decl name='__cmp_cat'>
-    <enum-decl name='_Ncmp' id='aac12c75'>
-     <underlying-type type-id='4aba8549' />
-     <enumerator name='_Unordered' value='2' />
-    </enum-decl>
-    <enum-decl name='_Ord' id='915f6976'>
-     <underlying-type type-id='4aba8549' />
-     <enumerator name='equivalent' value='0' />
-     <enumerator name='less' value='-1' />
-     <enumerator name='greater' value='1' />
-    </enum-decl>
-    <typedef-decl name='type' type-id='28577a57' id='c483ef3e' />
-   </namespace-decl>
-   <namespace-decl name='_V2'>
-    <class-decl name='error_category' size-in-bits='64' visibility='default' id='494bb0a0'>
-     <member-function access='public' destructor='yes' vtable-offset='-1'>
-      <function-decl name='~error_category' mangled-name='_ZNSt3_V214error_categoryD4Ev' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='77b20e86' is-artificial='yes' />
-       <parameter type-id='95e97e5e' is-artificial='yes' />
-       <return type-id='48b5725f' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='2'>
-      <function-decl name='name' mangled-name='_ZNKSt3_V214error_category4nameEv' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <return type-id='80f4b756' />
-      </function-decl>
-     </member-function>
-     <member-function access='private' const='yes' vtable-offset='3'>
-      <function-decl name='_M_message' mangled-name='_ZNKSt3_V214error_category10_M_messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='936000dd' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='4'>
-      <function-decl name='message' mangled-name='_ZNKSt3_V214error_category7messageB5cxx11Ei' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='4a30a7f0' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='5'>
-      <function-decl name='default_error_condition' mangled-name='_ZNKSt3_V214error_category23default_error_conditionEi' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='7560c2ae' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='6'>
-      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentEiRKSt15error_condition' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='95e97e5e' />
-       <parameter type-id='8c214c83' />
-       <return type-id='c894953d' />
-      </function-decl>
-     </member-function>
-     <member-function access='public' const='yes' vtable-offset='7'>
-      <function-decl name='equivalent' mangled-name='_ZNKSt3_V214error_category10equivalentERKSt10error_codei' visibility='default' binding='global' size-in-bits='64'>
-       <parameter type-id='74bf98ad' is-artificial='yes' />
-       <parameter type-id='42ca06bb' />
-       <parameter type-id='95e97e5e' />
-       <return type-id='c894953d' />
-      </function-decl>
-     </member-function>
-    </class-decl>
-   </namespace-decl>
-   <namespace-decl name='__cxx11'>
-    <class-decl name='basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;' visibility='default' is-declaration-only='yes' id='78905d30' />
-   </namespace-decl>
-  </namespace-decl>
   <function-type size-in-bits='64' id='650ab529'>
    <parameter type-id='95e97e5e' />
    <return type-id='c894953d' />
@@ -2281,6 +2309,9 @@
   <function-type size-in-bits='64' id='ea2a2923'>
    <parameter type-id='95e97e5e' />
    <return type-id='b7f8c73b' />
+  </function-type>
+  <function-type size-in-bits='64' id='47f688e7'>
+   <return type-id='b314a688' />
   </function-type>
   <function-type size-in-bits='64' id='227ddad6'>
    <parameter type-id='95e97e5e' />
