@@ -52,7 +52,7 @@ hauberk_room(startup ROOMS replica)
 hauberk_room(link ROOMS wire tls)
 hauberk_room(history ROOMS wire)
 hauberk_room(net ROOMS link LIBS Boost::headers Threads::Threads)
-hauberk_room(engine ROOMS net history startup FACE metrics.hpp state_verdict.hpp)
+hauberk_room(engine ROOMS net history startup FACE metrics.hpp verdict.hpp)
 hauberk_room(api ROOMS engine FACE *)
 # These two use a group by the public headers alone, as any program does.
 hauberk_room(machine ROOMS wire tls LIBS OpenSSL::SSL OpenSSL::Crypto Threads::Threads FACE *)

@@ -50,7 +50,7 @@ extern "C" {
 #endif
 
 /** The number of this header: see "Versions" above. */
-#define HAUBERK_ABI 14
+#define HAUBERK_ABI 15
 /** The number of the library that the program runs with. */
 HAUBERK_C_API uint32_t hauberk_abi(void);
 /** Such as "0.4.0". Do not free it. */
@@ -143,6 +143,10 @@ HAUBERK_C_API int hauberk_interrupt(const void* context);
 /** hauberk_force_primary for the hauberk_join that waits, and whose hauberk_host has `waits` and this
    `context`. Errors: also CLOSED (none waits). Since HAUBERK_ABI 12. */
 HAUBERK_C_API int hauberk_force_waiting(const void* context, hauberk_error* error);
+/** The hauberk_host.generation that the state file at this path has noted. It is 0 if that has noted none, or
+   cannot be read. Call it before hauberk_join. Since HAUBERK_ABI 15. */
+HAUBERK_C_API int hauberk_noted_generation(const char* state_file, uint64_t* generation,
+                                           hauberk_error* error);
 /** Closes all links and the listening port at once. To the other members this node looks dead.
    hauberk_reconnect brings it back. It is the only call that a signal handler may make: call it in the
    handler of a crash. Errors: MISUSE (no such group, or more than 64 groups are open and this is not among

@@ -18,6 +18,16 @@ typedef struct hauberk_error {
   char text[2044]; /**< one line; the end is cut off if it is longer */
 } hauberk_error;
 
+/** Whether a database's state can be trusted. `verdict.hpp` explains each value. */
+enum {
+  HAUBERK_STATE_UNCHECKED = 0,
+  HAUBERK_STATE_VERIFIED = 1,
+  HAUBERK_STATE_BACKUP = 2,
+  HAUBERK_STATE_LOST = 3,
+  HAUBERK_STATE_UNVERIFIED = 4,
+  HAUBERK_STATE_FOREIGN = 5
+};
+
 /** A node that is about to get a link with this one. It has passed every check that the options ask for. The
    fields about its certificate are empty in a plaintext group. */
 typedef struct hauberk_peer {
@@ -125,6 +135,10 @@ typedef struct hauberk_host {
   /** Runs on the thread that called hauberk_join, and may call hauberk_read_history. Return 1 if the program
      can apply the events behind `recovered` without help from other members: see `group::join`. */
   int (*replay)(void* context, hauberk_history* history);
+  /** With `needs_copy`: one of HAUBERK_STATE_…. Since HAUBERK_ABI 15, as the next. */
+  int64_t state;
+  /** Returns a number above 0 that the program raises each time it has saved its own records. */
+  uint64_t (*generation)(void* context);
 } hauberk_host;
 
 #ifdef __cplusplus

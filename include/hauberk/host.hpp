@@ -2,10 +2,8 @@
 // passphrases, copies of the state, threads. All are optional.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -16,9 +14,9 @@
 #include "hauberk/export.hpp"
 #include "hauberk/log.hpp"
 #include "hauberk/result.hpp"
-#include "hauberk/state_verdict.hpp"
 #include "hauberk/stream.hpp"
 #include "hauberk/types.hpp"
+#include "hauberk/verdict.hpp"
 
 namespace hauberk {
 
@@ -135,9 +133,10 @@ struct host {
   /// With `needs_copy`: whether the recovered state can be trusted. A group that died waits if a state that
   /// is not verified has less than this node is known to have had.
   state_verdict state = state_verdict::unchecked;
-  /// A number that the program raises each time it has saved its own records. The state file notes it with
-  /// each view, and when the node leaves. Records with a lower number than `noted_generation` were restored.
-  std::shared_ptr<const std::atomic<std::uint64_t>> generation{};
+  /// Returns a number above 0 that the program raises each time it has saved its own records. The state file
+  /// notes it with each view, and when the node leaves. Records with a lower number than `noted_generation`
+  /// were restored.
+  std::function<std::uint64_t()> generation{};
 };
 
 /// The `host::generation` that the state file at this path has noted; 0 if it has noted none. Nothing if the

@@ -48,6 +48,15 @@ std::shared_ptr<callbacks> callbacks::adopt(host& hooks) {
       }
       return {};
     };
+  if (hooks.generation)
+    hooks.generation = [self, ask = std::move(hooks.generation)]() -> std::uint64_t {
+      try {
+        if (!self->is_silent_) return ask();
+      } catch (...) {
+        self->write({log_level::error, thrown_by("host::generation"), {}});
+      }
+      return 0;
+    };
   if (hooks.execute)
     hooks.execute = [self, of_host = std::move(hooks.execute)](std::function<void()> work) {
       self->execute(of_host, std::move(work));

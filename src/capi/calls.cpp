@@ -83,6 +83,14 @@ int hauberk_interrupt(const void* context) {
   });
 }
 
+int hauberk_noted_generation(const char* state_file, uint64_t* generation, hauberk_error* error) {
+  return guarded(error, [&] {
+    place(generation, "generation") =
+        hauberk::noted_generation(std::string(text(state_file, "state_file"))).value_or(0);
+    return HAUBERK_OK;
+  });
+}
+
 int hauberk_force_waiting(const void* context, hauberk_error* error) {
   return guarded(error, [&] {
     for (const auto& host : ledger::here().hosts_of(context))

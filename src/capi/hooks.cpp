@@ -169,6 +169,15 @@ void hooks::add_start(const std::shared_ptr<hooks>& from, host& to) {
     };
   to.may_found = has.may_found != 0;
   to.asks_for_copy = has.asks_for_copy != 0;
+  static_assert(static_cast<int>(state_verdict::foreign) == HAUBERK_STATE_FOREIGN);
+  if (has.state < 0 || has.state > HAUBERK_STATE_FOREIGN)
+    throw misuse{"state is none of HAUBERK_STATE_…: " + std::to_string(has.state)};
+  to.state = static_cast<state_verdict>(has.state);
+  if (has.generation != nullptr)
+    to.generation = [from] {
+      const call now(*from);
+      return now ? from->functions_.generation(from->functions_.context) : 0;
+    };
   if (has.last_message != nullptr) to.last_message = *has.last_message;
   if (has.waits != nullptr)
     to.waits = [from](std::function<result<void>()> force) {

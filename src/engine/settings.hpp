@@ -11,7 +11,7 @@
 
 #include "base/log.hpp"
 #include "engine/policy/policy.hpp"
-#include "hauberk/state_verdict.hpp"
+#include "hauberk/verdict.hpp"
 #include "mesh/mesh.hpp"
 #include "net/transport.hpp"
 #include "replica/replica.hpp"
@@ -92,10 +92,10 @@ struct settings : node_options {
   [[nodiscard]] bool is_verified() const {
     return verdict == state_verdict::verified || (checks_state() && copied_in);
   }
-  std::shared_ptr<const std::atomic<std::uint64_t>> generation;  ///< see `host::generation`; may be null
-  std::string history_file;                                      ///< empty = history is kept in memory alone
-  std::string data_folder;                                       ///< of a database; empty = none is known
-  bool is_guest = false;  ///< has links, for streams, and no application
+  std::function<std::uint64_t()> generation;  ///< see `host::generation`; may be empty, or return 0
+  std::string history_file;                   ///< empty = history is kept in memory alone
+  std::string data_folder;                    ///< of a database; empty = none is known
+  bool is_guest = false;                      ///< has links, for streams, and no application
   /// A guest that joins, as `arbitrator`, so that its history file counts meanwhile (DURABLE 13).
   bool stands_in = false;
   std::optional<recovered_position> guest_has;  ///< the state that a guest has, and wants a newer one for

@@ -200,7 +200,7 @@ host provider::make_hooks(const stays::plan& plan, std::optional<recovered_posit
   // The state file has noted no record of an earlier release.
   const bool is_unnoted = plan.state == state_verdict::verified && std::exchange(is_migrated_, false);
   hooks.state = is_unnoted ? state_verdict::backup : plan.state;
-  hooks.generation = node_.folder.generation();
+  hooks.generation = [this] { return node_.folder.generation(); };
   hooks.admit = ask_allow_list;
   hooks.take_state = [this, &here](stream& from, const recovered_position& at) -> result<recovered_position> {
     if (!state.accept(at)) return error(errc::refused, "it keeps its own data");

@@ -30,6 +30,8 @@ class GroupNewest : public GroupTest {
     hooks.needs_copy = true;
     hooks.may_found = may_found_;
     hooks.has_unplaced_state = !has;
+    hooks.state = state_;
+    hooks.generation = [which] { return 70 + which; };
     const std::string text = options(name, "node.state_dir=" + folders_[which].path() + "; " + more);
     return group::join(*config::parse(text), has, hooks);
   }
@@ -48,6 +50,7 @@ class GroupNewest : public GroupTest {
   std::array<temp_dir, 2> folders_;
   recovered_position older_, newer_;
   bool may_found_ = false;
+  state_verdict state_ = state_verdict::unchecked;
 };
 
 TEST_F(GroupNewest, TheLastOneWaitsForWhoHasMoreAndThatOneFounds) {
@@ -59,6 +62,19 @@ TEST_F(GroupNewest, TheLastOneWaitsForWhoHasMoreAndThatOneFounds) {
   EXPECT_EQ(db2->log().views().front().start, newer_.position + 1);
   ASSERT_TRUE(db1->log().wait_messages(1));
   EXPECT_EQ(db1->log().messages().front().text, "kept by db2");
+}
+
+TEST_F(GroupNewest, TheStateFileNotesTheGeneration) {
+  EXPECT_EQ(noted_generation(folders_[1] / "hauberk.state"), 71U);
+  EXPECT_EQ(noted_generation(folders_[1] / "none"), std::nullopt);
+}
+
+TEST_F(GroupNewest, AnUnverifiedStateThatHasMostWaitsForAnOperator) {
+  const auto db1 = enter(0, older_);
+  state_ = state_verdict::unverified;
+  const auto db2 = enter(1, newer_);
+  EXPECT_TRUE(is_said("has the highest position, but its data are unverified"));
+  EXPECT_TRUE(db2->log().views().empty());
 }
 
 TEST_F(GroupNewest, DataWithoutAPositionAreWaitedFor) {

@@ -71,12 +71,17 @@ void kept_state::forget_departure() {
   saved_.last_message = saved_.applied = 0;
 }
 
+void kept_state::note_generation() {
+  if (const std::uint64_t now = settings_.generation ? settings_.generation() : 0; now != 0)
+    saved_.generation = now;
+}
+
 void kept_state::save_views(replica::persist what, const guard& by) {
   saved_.known = std::move(what.what);
   saved_.had_restored_option = settings_.is_restored;
   saved_.had_force_option = settings_.has_force_option;
   saved_.history_file = history_file_;
-  if (settings_.generation) saved_.generation = *settings_.generation;
+  note_generation();
   forget_departure();
   keep_anchors(by);
   newest_ = what.number;
@@ -130,7 +135,7 @@ result<void> kept_state::save_departure(const uuid& process, const recovered_pos
                                         position_t applied) {
   const replica::record& known = saved_.known;
   if (!writer_ || known.seat().process != process) return {};
-  if (settings_.generation) saved_.generation = *settings_.generation;
+  note_generation();
   saved_.left_at = delivered;
   saved_.last_message = last_message_;
   saved_.applied = std::min(applied, last_message_);

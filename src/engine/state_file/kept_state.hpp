@@ -79,6 +79,7 @@ class kept_state {
 
  private:
   void forget_departure();
+  void note_generation();
   void keep_anchors(const guard& by);
   void handle_saved(std::uint64_t number, const result<void>& how);
 

@@ -44,8 +44,8 @@ std::optional<data_verdict> data_folder::start(folder_facts facts, bool is_resto
   const std::lock_guard hold(mutex_);
   const bool has_current_record =
       facts.record && is_current(facts.record->generation, facts.noted_generation);
-  *generation_ = has_current_record ? facts.record->generation : first_generation;
-  if (!state_.start(facts, verdict, *generation_)) return std::nullopt;
+  generation_ = has_current_record ? facts.record->generation : first_generation;
+  if (!state_.start(facts, verdict, generation_)) return std::nullopt;
   if (const std::optional<table_before>& cut = state_.cut_table())
     state_.presume(files_of_tables.effect_since(*cut, false));
   return verdict;
@@ -285,7 +285,7 @@ bool data_folder::write(const node_record& next) {
   if (next.abandoned == abandonment::incomplete_sst && !note_write(os::write_file(mark, ""), mark))
     return false;
   if (!note_write(record.save(next), record.path())) return false;
-  *generation_ = next.generation;
+  generation_ = next.generation;
   const bool has_ended_sst = has_begun_sst_ && next.abandoned == abandonment::none;
   has_begun_sst_ = next.abandoned == abandonment::incomplete_sst;
   return !has_ended_sst || note_write(os::remove_file(mark) && os::sync_volume(host_.folder), mark);

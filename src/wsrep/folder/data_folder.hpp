@@ -4,7 +4,6 @@
 #include <atomic>
 #include <deque>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -40,7 +39,7 @@ class data_folder final : private folder_disk {
   /// `is_restore`: `pc.restored=yes`. Nothing if the disk refuses.
   [[nodiscard]] std::optional<data_verdict> start(folder_facts facts, bool is_restore);
   /// Of the record on the disk, for the state file.
-  [[nodiscard]] std::shared_ptr<const std::atomic<std::uint64_t>> generation() const { return generation_; }
+  [[nodiscard]] std::uint64_t generation() const { return generation_; }
 
   /// `datadir`
   [[nodiscard]] std::string tables_folder() const;
@@ -128,8 +127,7 @@ class data_folder final : private folder_disk {
   std::atomic<bool> has_sync_failed_{false};
   os::mutex mutex_;
   folder_state state_{*this};
-  const std::shared_ptr<std::atomic<std::uint64_t>> generation_ =
-      std::make_shared<std::atomic<std::uint64_t>>();
+  std::atomic<std::uint64_t> generation_{0};
   os::table_sync changed_files_;                // under `mutex_`, too
   std::optional<os::table_sync::scope> scope_;  // likewise
   std::optional<std::string> stamp_;        // of the tables, from the start until they are opened or copied
