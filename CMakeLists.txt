@@ -38,6 +38,7 @@ find_path(HAUBERK_UTFCPP utf8cpp/utf8.h REQUIRED)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(HAUBERK_LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(HAUBERK_ZSTD REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(HAUBERK_ISAL REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(HAUBERK_FMT REQUIRED fmt>=9)  # only its headers: src/base/format.cpp compiles them
 include_directories(SYSTEM ${HAUBERK_FMT_INCLUDE_DIRS} ${HAUBERK_UTFCPP})
 
@@ -47,7 +48,8 @@ set_source_files_properties(src/base/format.cpp PROPERTIES SKIP_UNITY_BUILD_INCL
 hauberk_room(replica ROOMS base)
 hauberk_room(mesh ROOMS base)
 hauberk_room(tls ROOMS base LIBS OpenSSL::SSL OpenSSL::Crypto)
-hauberk_room(wire ROOMS replica mesh LIBS protobuf::libprotobuf-lite PkgConfig::HAUBERK_LZ4 PkgConfig::HAUBERK_ZSTD PROTO)
+hauberk_room(wire ROOMS replica mesh LIBS protobuf::libprotobuf-lite PkgConfig::HAUBERK_LZ4 PkgConfig::HAUBERK_ZSTD
+  PkgConfig::HAUBERK_ISAL PROTO)
 hauberk_room(startup ROOMS replica)
 hauberk_room(link ROOMS wire tls)
 hauberk_room(history ROOMS wire)

@@ -34,7 +34,7 @@ if(HAUBERK_SHARED)
   hauberk_package(development libhauberk-dev libdevel "headers, static library and API reference of Hauberk"
     "With this package, C and C++ programs find Hauberk, a group replication\nlibrary, through CMake or pkg-config.")
   set(CPACK_DEBIAN_DEVELOPMENT_PACKAGE_DEPENDS
-    "libhauberk1 (= ${version}), libssl-dev, libprotobuf-dev, liblz4-dev, libzstd-dev, pkgconf, g++ | c++-compiler")
+    "libhauberk1 (= ${version}), libssl-dev, libprotobuf-dev, liblz4-dev, libzstd-dev, libisal-dev, pkgconf, g++ | c++-compiler")
   # deb.sh makes these pages with reference.sh. Other builds need no Doxygen, and their package then lacks the pages.
   install(DIRECTORY ${PROJECT_BINARY_DIR}/reference/html DESTINATION share/doc/libhauberk-dev
     OPTIONAL COMPONENT development EXCLUDE_FROM_ALL)

@@ -3,7 +3,7 @@
 
 declare -A packages_for
 packages_for[library]="g++ cmake ninja-build pkg-config libboost-dev libssl-dev libprotobuf-dev protobuf-compiler
-  liblz4-dev libzstd-dev libfmt-dev libutfcpp-dev"
+  liblz4-dev libzstd-dev libisal-dev libfmt-dev libutfcpp-dev"
 packages_for[tool]="${packages_for[library]} libcli11-dev nlohmann-json3-dev libcpp-httplib-dev"
 packages_for[provider]="${packages_for[library]} dpkg-dev file"  # cpack finds the dependencies of the .deb with these
 packages_for[bench]="${packages_for[library]} libcli11-dev nlohmann-json3-dev libbenchmark-dev python3 gnuplot-nox

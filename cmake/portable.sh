@@ -17,7 +17,7 @@ grep -qx VERSION_CODENAME=bookworm /etc/os-release ||
 
 build=$PWD/build/portable-$machine
 triplet=$machine-linux-gnu prefix=$build/libraries
-packages=(tool provider git python3 rpm) cross=()
+packages=(tool provider git python3 rpm autoconf automake libtool make nasm) cross=()
 if [ "$machine" != "$(uname -m)" ]; then
   packages+=("g++-${triplet//_/-}" qemu-user)
   cross=(-DCMAKE_SYSTEM_NAME=Linux "-DCMAKE_SYSTEM_PROCESSOR=$machine" "-DCMAKE_CROSSCOMPILING_EMULATOR=$build/run")
@@ -54,7 +54,7 @@ done
 rm -r "${files:?}/etc" "$files"/usr/share/doc/hauberk-* "$files/usr/share/doc/hauberk/changelog.gz"  # Debian's
 # The terms of all that is compiled in.
 for package in libprotobuf-dev liblz4-dev libzstd-dev libcpp-httplib-dev libboost1.74-dev libfmt-dev libcli11-dev \
-  nlohmann-json3-dev libutfcpp-dev libstdc++-12-dev; do
+  nlohmann-json3-dev libutfcpp-dev libisal-dev libstdc++-12-dev; do
   install -D -m 644 "/usr/share/doc/$package/copyright" "$files/usr/share/doc/hauberk/copyright/${package%-dev}"
 done
 

@@ -100,7 +100,7 @@ function(hauberk_library)
     list(APPEND paths ${PROJECT_BINARY_DIR}/rooms/${room})
   endforeach()
   set(foreign OpenSSL::SSL OpenSSL::Crypto protobuf::libprotobuf-lite PkgConfig::HAUBERK_LZ4
-      PkgConfig::HAUBERK_ZSTD Threads::Threads)
+      PkgConfig::HAUBERK_ZSTD PkgConfig::HAUBERK_ISAL Threads::Threads)
 
   add_library(hauberk_static STATIC ${objects})
   set(libraries hauberk_static)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Puts into PREFIX what cmake/portable.sh links. Debian's packages are unpacked into usr/. Two are compiled from Debian's
-# sources: its static protobuf cannot go into a shared object, and it has no static cpp-httplib.
+# Puts into PREFIX what cmake/portable.sh links. Debian's packages are unpacked into usr/. Three are compiled from Debian's
+# sources: its static protobuf cannot go into a shared object, and it has no static cpp-httplib or ISA-L.
 #   cmake/portable/libraries.sh MACHINE DEBIAN_ARCHITECTURE PREFIX COMPILER_FLAGS
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -11,7 +11,7 @@ export CFLAGS=${flags[*]} CXXFLAGS=${flags[*]}
 
 # The versions of this machine, whose protoc and headers of protobuf the build uses.
 versions() { dpkg-query -W -f '${source:Package}=${source:Version}\n' "$@"; }
-mapfile -t sources < <(versions libprotobuf-dev libcpp-httplib-dev)
+mapfile -t sources < <(versions libprotobuf-dev libcpp-httplib-dev libisal-dev)
 made="${sources[*]} $(versions liblz4-dev libzstd-dev libssl-dev) $CFLAGS $(cat "$0" "$here/arc4random.c" | sha256sum)"
 [ "$(cat "$prefix/made" 2>/dev/null)" != "$made" ] || exit 0
 echo "Compiling for $machine: ${sources[*]}"
@@ -42,6 +42,9 @@ cp protobuf/libprotobuf-lite.a "$prefix/lib"
 python3 cpp-httplib-*/split.py --out "$prefix/include"
 "$CXX" "${flags[@]}" -c "$prefix/include/httplib.cc" -o httplib.o
 "$machine-linux-gnu-ar" rcs "$prefix/lib/libcpp-httplib.a" httplib.o
+
+(cd libisal-*/ && ./autogen.sh && ./configure --host "$machine-linux-gnu" --prefix "$prefix" --disable-shared &&
+  make -j "$(nproc)" install)
 
 cp "$prefix/usr/lib/$machine-linux-gnu"/lib{lz4,zstd}.a "$prefix/lib"
 cp "$prefix"/usr/include/{lz4,zstd}*.h "$prefix/include"

@@ -99,7 +99,7 @@ for compiler in g++ clang++; do
     "$compiler" -std=c++20 -Wall -Wextra -fsyntax-only -I "$work/installed/include" "$work/shown_asio.cpp" ||
     fail "$compiler: the program with Boost.Asio in docs/programming.md does not compile"
   read_files=$("$compiler" -std=c++20 -M -I "$poison" -I "$work/installed/include" "$examples/hello_group.cpp")
-  ! grep -E '(boost|openssl|google/protobuf)/|lz4|zstd' <<<"$read_files" ||
+  ! grep -E '(boost|openssl|google/protobuf)/|lz4|zstd|isa-l' <<<"$read_files" ||
     fail "$compiler: <hauberk/hauberk.hpp> reads a foreign header (above)"
 
   by_cmake "$compiler" "$source/tests/consumer/project" -DCMAKE_CXX_COMPILER="$compiler" -DCMAKE_CXX_FLAGS="-I$poison ${CONSUMER_FLAGS:-}"

@@ -4,7 +4,8 @@ file(GLOB directed CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/directed/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|determinism_test)\\.cpp$")
 add_library(hauberk_simulator STATIC ${sources})
 target_link_libraries(hauberk_simulator PUBLIC hauberk_base hauberk_replica hauberk_mesh hauberk_wire
-  hauberk_history   hauberk_proto_hauberk hauberk_paths protobuf::libprotobuf-lite PkgConfig::HAUBERK_LZ4 PkgConfig::HAUBERK_ZSTD Threads::Threads
+  hauberk_history hauberk_proto_hauberk hauberk_paths protobuf::libprotobuf-lite PkgConfig::HAUBERK_LZ4
+  PkgConfig::HAUBERK_ZSTD PkgConfig::HAUBERK_ISAL Threads::Threads
   PRIVATE hauberk_warnings)
 target_include_directories(hauberk_simulator PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 

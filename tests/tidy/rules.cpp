@@ -45,6 +45,7 @@ constexpr std::array foreign_headers{
     foreign{"google/protobuf/", "protobuf::libprotobuf-lite"},
     foreign{"lz4", "PkgConfig::HAUBERK_LZ4"},
     foreign{"zstd", "PkgConfig::HAUBERK_ZSTD"},
+    foreign{"isa-l", "PkgConfig::HAUBERK_ISAL"},
 };
 
 /// Words that bring a clock, a thread, chance or I/O.

@@ -13,7 +13,7 @@ protocol_of() { git grep -hoP '(protocol_max = |own_protocols\{\d+, )\K\d+' "$@"
 
 build_counter() {  # SOURCE BUILD PROGRAM
   c++ -std=c++20 -I"$1/include" "$1/examples/counter.cpp" "$2/libhauberk.a" -o "$3" -pthread \
-    -lssl -lcrypto -lprotobuf-lite -llz4 -lzstd
+    -lssl -lcrypto -lprotobuf-lite -llz4 -lzstd -lisal
 }
 
 commits=("$@")

@@ -10,7 +10,7 @@ foreach(room base replica mesh tls wire startup link history engine api machine)
 endforeach()
 target_link_libraries(hauberk_node_sim PRIVATE hauberk_wsrep_parts hauberk_proto_hauberk hauberk_proto_wsrep
   hauberk_warnings hauberk_paths Boost::context OpenSSL::SSL OpenSSL::Crypto PkgConfig::HAUBERK_LZ4
-  PkgConfig::HAUBERK_ZSTD ${CMAKE_DL_LIBS})
+  PkgConfig::HAUBERK_ZSTD PkgConfig::HAUBERK_ISAL ${CMAKE_DL_LIBS})
 if(CMAKE_EXE_LINKER_FLAGS MATCHES -static-libstdc)
   # That archive defines `std::random_device` too. The first definition counts, which is that of thread_calls.cpp.
   target_link_options(hauberk_node_sim PRIVATE LINKER:--allow-multiple-definition)
