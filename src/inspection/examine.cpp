@@ -133,10 +133,9 @@ void examination::examine_material() {
     own_ = {card_of(read_->own.get())};
     for (const x509_ptr& one : read_->intermediates) own_.push_back(card_of(one.get()));
     for (const x509_ptr& one : read_->anchors) anchors_.push_back(card_of(one.get()));
-    for (const file_remark& one : read_->remarks)
-      add({one.is_lost ? grade::bad : grade::warning, "file", "files that every program reads", one.text,
-           one.is_lost ? "correct that block, or remove it"
-                       : "correct that block, since other programs may read it differently"});
+    for (const std::string& remark : read_->remarks)
+      add({grade::warning, "file", "files that every program reads", remark,
+           "correct that block, since other programs may read it differently"});
     return add(good("key", "belongs to the certificate"));
   }
   for (const auto& [path, into] :

@@ -1,4 +1,4 @@
-// PEM goes through `read_blocks`, whose blocks are in the usual form; DER is tried kind by kind.
+// PEM goes through `read_blocks`; DER is tried kind by kind.
 #include "tls/files/file_objects.hpp"
 
 #include <openssl/pem.h>
@@ -39,21 +39,6 @@ Pointer decode(std::string_view der) {
   return made;
 }
 
-/// What is between the lines of a block; empty for what is locked or damaged.
-secret_text contents_of(const pem_block& one) {
-  const bio_ptr from(BIO_new_mem_buf(one.text.text.data(), static_cast<int>(one.text.text.size())));
-  char *name = nullptr, *header = nullptr;
-  unsigned char* data = nullptr;
-  long size = 0;
-  secret_text made;
-  if (PEM_read_bio(from.get(), &name, &header, &data, &size) == 1 && *header == '\0')
-    made.text.assign(reinterpret_cast<const char*>(data), static_cast<std::size_t>(size));
-  OPENSSL_free(name);
-  OPENSSL_free(header);
-  OPENSSL_clear_free(data, static_cast<std::size_t>(std::max(0L, size)));
-  return made;
-}
-
 bool rejects_nodes(X509* one) {
   const STACK_OF(ASN1_OBJECT)* all = X509_get0_reject_objects(one);
   for (int i = 0; i < sk_ASN1_OBJECT_num(all); ++i) {
@@ -63,31 +48,22 @@ bool rejects_nodes(X509* one) {
   return false;
 }
 
-/// Adds what is in a block. One that other programs pass over, and that cannot be read, is left out with a
-/// word; any other that cannot be read is an error.
+/// Adds what is in a block.
 template <auto Decode, typename Pointer>
-result<void> take(const pem_block& one, const char* kind, found_in_file<Pointer>& into) {
-  std::string why = one.fault.empty() ? "" : "the block " + one.fault;
-  if (why.empty()) {
-    ERR_clear_error();
-    const secret_text der = contents_of(one);
-    if (!der.text.empty())
-      if (Pointer made = decode<Pointer, Decode>(der.text); made != nullptr) {
-        into.all.push_back(std::move(made));
-        if (one.is_hidden) into.remarks.push_back({on_line(one) + "the block " + one.remark, false});
-        return {};
-      }
-    why = take_openssl_reason();
-  }
-  if (!one.is_hidden)
-    return error(errc::bad_file, std::string(kind) + " " + std::to_string(into.all.size() + 1) +
-                                     " in the file cannot be read (" + on_line(one) + why +
+result<void> take(const pem_block& one, const char* kind, std::vector<Pointer>& into) {
+  ERR_clear_error();
+  Pointer made = decode<Pointer, Decode>(one.der.text);
+  const std::string reason = take_openssl_reason();
+  if (made == nullptr)
+    return error(errc::bad_file, std::string(kind) + " " + std::to_string(into.size() + 1) +
+                                     " in the file cannot be read (" + on_line(one) +
+                                     (one.fault.empty() ? reason : "the block " + one.fault) +
                                      "): copy the file again");
-  into.remarks.push_back({on_line(one) + why + "; it is left out", true});
+  into.push_back(std::move(made));
   return {};
 }
 
-void take_pkcs7(std::vector<x509_ptr>&& all, found_in_file<x509_ptr>& into) {
+void take_pkcs7(std::vector<x509_ptr>&& all, found_certificates& into) {
   std::move(all.begin(), all.end(), std::back_inserter(into.all));
   into.has_order = false;
 }
@@ -100,9 +76,9 @@ error locked_store(lock by, const std::string& path) {
               conversion("openssl pkcs12 -nodes", path, ".pem", {})};
 }
 
-result<found_in_file<x509_ptr>> certificates_in_der(std::string_view file, const std::string& path,
-                                                    const passphrase_source& passphrase) {
-  found_in_file<x509_ptr> made;
+result<found_certificates> certificates_in_der(std::string_view file, const std::string& path,
+                                               const passphrase_source& passphrase) {
+  found_certificates made;
   const auto* at = reinterpret_cast<const unsigned char*>(file.data());
   const auto* const end = at + file.size();
   while (at != end) {
@@ -130,7 +106,7 @@ std::string lacking_cipher(const pem_block& one) {
     name = one.text.text.substr(at + 10, one.text.text.find_first_of(",\n", at) - at - 10);
   } else if (one.label == "ENCRYPTED PRIVATE KEY") {
     using sealed_ptr = std::unique_ptr<X509_SIG, freer<X509_SIG_free>>;
-    const sealed_ptr sealed = decode<sealed_ptr, d2i_X509_SIG>(contents_of(one).text);
+    const sealed_ptr sealed = decode<sealed_ptr, d2i_X509_SIG>(one.der.text);
     const X509_ALGOR* how = nullptr;
     if (sealed != nullptr) X509_SIG_get0(sealed.get(), &how, nullptr);
     const int by = how == nullptr ? NID_undef : OBJ_obj2nid(how->algorithm);
@@ -204,6 +180,7 @@ pem_block block_of(std::string_view der) {
   char* text = nullptr;
   const long size = BIO_get_mem_data(into.get(), &text);
   if (size > 0) made.text.text.assign(text, static_cast<std::size_t>(size));
+  made.der.text = der;
   made.label = is_sealed ? "ENCRYPTED PRIVATE KEY" : "PRIVATE KEY";
   ERR_clear_error();
   return made;
@@ -229,7 +206,7 @@ result<found_key> open_key(const pem_block& one, const std::string& path,
     made.by = about.answer.text.empty() ? lock::no_passphrase : lock::wrong_passphrase;
     return made;
   }
-  const std::string kind = unknown_kind(contents_of(one).text);
+  const std::string kind = unknown_kind(one.der.text);
   return wrong(kind.empty() ? "the private key cannot be read (" + reason + "): copy the file again" : kind);
 }
 
@@ -264,6 +241,8 @@ std::string foreign_words(const std::string& file, const std::string& path) {
   const auto has = [&](std::string_view part) { return file.find(part) != std::string::npos; };
   if (has("BEGIN OPENSSH PRIVATE KEY"))
     return "is an OpenSSH key, which is not for TLS: give the key that the certificate was made with";
+  if (has(std::string_view("B\0E\0G\0I\0N", 9)))
+    return "is in UTF-16, as PowerShell writes text: save it as ASCII or UTF-8";
   if (file.starts_with("PuTTY-User-Key-File"))
     return "is a PuTTY key, which is not for TLS: give the key that the certificate was made with";
   if (file.starts_with("\xfe\xed\xfe\xed"))
@@ -283,27 +262,25 @@ std::string conversion(const std::string& program, const std::string& path, cons
          " -in " + shell_word(path) + " -out " + shell_word(path + suffix);
 }
 
-result<found_in_file<x509_ptr>> certificates_of(const std::string& file, const std::string& path,
-                                                const passphrase_source& passphrase) {
+result<found_certificates> certificates_of(const std::string& file, const std::string& path,
+                                           const passphrase_source& passphrase) {
   if (is_der(file)) return certificates_in_der(file, path, passphrase);
-  found_in_file<x509_ptr> made;
+  found_certificates made;
   for (const pem_block& one : read_blocks(file)) {
     const bool is_pkcs7 = is_one_of(one.label, pkcs7_labels);
     if (!is_pkcs7 && !is_one_of(one.label, certificate_labels)) continue;
     if (is_pkcs7 && one.fault.empty()) {
-      take_pkcs7(read_pkcs7(contents_of(one).text), made);
+      take_pkcs7(read_pkcs7(one.der.text), made);
       continue;
     }
-    const std::size_t before = made.all.size();
-    const auto done = one.label == "TRUSTED CERTIFICATE" ? take<d2i_X509_AUX>(one, "certificate", made)
-                                                         : take<d2i_X509>(one, "certificate", made);
+    const auto done = one.label == "TRUSTED CERTIFICATE" ? take<d2i_X509_AUX>(one, "certificate", made.all)
+                                                         : take<d2i_X509>(one, "certificate", made.all);
     if (!done) return done.error();
-    if (made.all.size() == before) continue;
     X509* const last = made.all.back().get();
     if (rejects_nodes(last)) {
       made.all.pop_back();
-      made.remarks.push_back(
-          {on_line(one) + "the certificate is marked as not to be trusted for TLS, and left out", false});
+      made.remarks.push_back(on_line(one) +
+                             "the certificate is marked as not to be trusted for TLS, and left out");
     } else {
       X509_trust_clear(last);
     }
@@ -311,17 +288,17 @@ result<found_in_file<x509_ptr>> certificates_of(const std::string& file, const s
   return made;
 }
 
-result<found_in_file<crl_ptr>> lists_of(const std::string& file) {
-  found_in_file<crl_ptr> made;
+result<std::vector<crl_ptr>> lists_of(const std::string& file) {
+  std::vector<crl_ptr> all;
   if (is_der(file)) {
-    if (auto one = decode<crl_ptr, d2i_X509_CRL>(file); one != nullptr) made.all.push_back(std::move(one));
+    if (auto one = decode<crl_ptr, d2i_X509_CRL>(file); one != nullptr) all.push_back(std::move(one));
     ERR_clear_error();
-    return made;
+    return all;
   }
   for (const pem_block& one : read_blocks(file))
     if (one.label == list_label)
-      if (auto done = take<d2i_X509_CRL>(one, "revocation list", made); !done) return done.error();
-  return made;
+      if (auto done = take<d2i_X509_CRL>(one, "revocation list", all); !done) return done.error();
+  return all;
 }
 
 result<found_key> key_of(const std::string& file, const std::string& path,
@@ -350,15 +327,13 @@ result<found_key> key_of(const std::string& file, const std::string& path,
 std::string words_for_none(const std::string& file, const std::string& path, const std::string& expected,
                            const std::string& label) {
   if (std::string foreign = foreign_words(file, path); !foreign.empty()) return foreign;
-  std::string damaged;
   std::vector<std::string> seen;
   if (is_der(file)) seen.push_back(der_words(file));
   for (const pem_block& one : read_blocks(file)) {
     seen.push_back(block_words(one.label));
-    if (damaged.empty() && seen.back() == expected)
-      damaged = on_line(one) + "the block " + (one.fault.empty() ? "is damaged" : one.fault);
+    if (seen.back() == expected)
+      return on_line(one) + "the block " + (one.fault.empty() ? "is damaged" : one.fault);
   }
-  if (!damaged.empty()) return damaged;
   const auto other = std::ranges::find_if(seen, [](const std::string& what) { return !what.empty(); });
   if (other == seen.end())
     return "is not PEM: expected a block that starts with -----BEGIN " + label + "-----";

@@ -22,29 +22,21 @@ struct passphrase_source {
   std::string file{};                  ///< that it is in, for commands; empty: another way
 };
 
-/// Worth a word though the file can be read.
-struct file_remark {
-  std::string text;      ///< names the line
-  bool is_lost = false;  ///< a block is left out; else it is taken, and other programs would not
-};
-
 /// The command that writes `path` anew beside it, with `suffix`.
 [[nodiscard]] std::string conversion(const std::string& program, const std::string& path,
                                      const std::string& suffix, const passphrase_source& passphrase);
 
-template <typename Object>
-struct found_in_file {
-  std::vector<Object> all;
-  std::vector<file_remark> remarks;
-  bool has_order = true;  ///< else the first one means nothing: the format has a set
+struct found_certificates {
+  std::vector<x509_ptr> all;
+  std::vector<std::string> remarks;  ///< about certificates that are left out; each names its line
+  bool has_order = true;             ///< else the first one means nothing: the format has a set
 };
 
 // Errors of all: bad_file, in words that follow the file's name; `path` is for commands in them. A file with
 // none of the kind is no error for the first two: `words_for_none` says what it has instead.
-[[nodiscard]] result<found_in_file<x509_ptr>> certificates_of(const std::string& file,
-                                                              const std::string& path,
-                                                              const passphrase_source& passphrase = {});
-[[nodiscard]] result<found_in_file<crl_ptr>> lists_of(const std::string& file);
+[[nodiscard]] result<found_certificates> certificates_of(const std::string& file, const std::string& path,
+                                                         const passphrase_source& passphrase = {});
+[[nodiscard]] result<std::vector<crl_ptr>> lists_of(const std::string& file);
 /// `expected` is "a certificate", `label` what its blocks are called.
 [[nodiscard]] std::string words_for_none(const std::string& file, const std::string& path,
                                          const std::string& expected, const std::string& label);

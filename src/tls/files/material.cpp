@@ -56,8 +56,8 @@ result<secret_text> read_file(const source& from, guard how, const base::logger&
   return std::move(read->is);
 }
 
-result<found_in_file<x509_ptr>> read_certificates(const source& from, const passphrase_source& passphrase,
-                                                  const base::logger& words, material& into) {
+result<found_certificates> read_certificates(const source& from, const passphrase_source& passphrase,
+                                             const base::logger& words, material& into) {
   auto file = read_file(from, guard::open, words);
   if (!file) return file.error();
   auto found = certificates_of(file->text, from.path, passphrase);
@@ -66,11 +66,8 @@ result<found_in_file<x509_ptr>> read_certificates(const source& from, const pass
     return from.wrong(words_for_none(file->text, from.path, "a certificate", "CERTIFICATE"));
   if (found->all.size() >= certificates_max)
     return from.wrong("more than 4096 certificates: is it the right file?");
-  for (file_remark& one : found->remarks) {
-    one.text = from.wrong(one.text).text;
-    words(base::level::warning, one.text);
-    into.remarks.push_back(std::move(one));
-  }
+  for (const std::string& remark : found->remarks)
+    words(base::level::warning, into.remarks.emplace_back(from.wrong(remark).text));
   return found;
 }
 

@@ -21,7 +21,7 @@ struct material {
   std::vector<base::anchor_id> on_file;    ///< all that socket.ssl_ca has
   std::vector<base::anchor_id> in_policy;  ///< the ones wanted, as far as they are known
   bool shared_pair = false;                ///< the anchors are exactly the own certificate
-  std::vector<file_remark> remarks;        ///< what the log was told of the files; each names its option
+  std::vector<std::string> remarks;        ///< what the log was told of the files; each names its option
 };
 
 /// Reads all files; the key is checked against the certificate, no signature is verified yet.

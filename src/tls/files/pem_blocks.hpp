@@ -1,6 +1,5 @@
-// The blocks of a PEM file, as people and other programs leave them: with a byte-order mark, in UTF-16,
-// indented, on one line, without a line break between two. Each comes out as every program writes it, for
-// OpenSSL to read. OpenSSL alone would pass over most of these without a word.
+// The blocks of a PEM file. OpenSSL alone would pass over a damaged block without a word, so it is given one
+// block for each BEGIN line.
 #pragma once
 
 #include <cstddef>
@@ -15,11 +14,9 @@ namespace hauberk::tls {
 struct pem_block {
   std::string label;     ///< "CERTIFICATE"
   std::size_t line = 0;  ///< of its BEGIN, from 1
-  secret_text text;      ///< the block alone, in the usual form; empty where there is a fault
-  std::string remark;    ///< other programs do not read it; why, in words that follow "the block "
-  std::string fault;     ///< why it cannot be read, in the same form
-  /// Its BEGIN line is none for other programs: they pass over the block, and read the others.
-  bool is_hidden = false;
+  secret_text text{};    ///< from there to the next block, without blanks around the lines
+  secret_text der{};     ///< empty if there is a fault, or if headers say that it is encrypted
+  std::string fault{};   ///< why it cannot be read, in words that follow "the block "
 };
 
 /// In order. A block that is commented out with # is none.

@@ -87,7 +87,7 @@ result<std::vector<x509_ptr>> certificates_in(const std::string& text, const std
 result<std::vector<crl_ptr>> crls_in(const std::string& text, const std::string& path) {
   auto found = lists_of(text);
   if (!found) return error(errc::bad_file, path + ": " + found.error().text);
-  return std::move(found->all);
+  return found;
 }
 
 result<x509_ptr> read_certificate(const std::string& path) {

@@ -54,8 +54,8 @@ result<std::vector<base::buffer>> load_lists(const std::string& path, const base
   if (!text) return text.error();
   for (const pem_block& one : read_blocks(*text)) {
     const auto read = lists_of(one.text.text);
-    if (read && !read->all.empty())
-      made.push_back(der_of(read->all.front().get()));
+    if (read && !read->empty())
+      made.push_back(der_of(read->front().get()));
     else
       words(base::level::warning, path + ": a revocation list in it cannot be read and is left out: " +
                                       (one.fault.empty() ? "it is damaged" : "the block " + one.fault));

@@ -105,13 +105,12 @@ result<void> check_coverage(const std::vector<list_in_force>& lists, const readi
 result<std::vector<crl_ptr>> parse(const std::string& file, const reading& about) {
   auto found = lists_of(file);
   if (!found) return about.wrong(errc::bad_file, found.error().text);
-  if (found->all.empty())
+  if (found->empty())
     return about.wrong(errc::bad_file,
                        words_for_none(file, about.from.crl_file, "a revocation list", "X509 CRL"));
-  if (found->all.size() > file_lists_max)
+  if (found->size() > file_lists_max)
     return about.wrong(errc::bad_file, "more than 256 lists: is it the right file?");
-  for (const file_remark& one : found->remarks) about.words(base::level::warning, about.line(one.text));
-  return std::move(found->all);
+  return found;
 }
 
 crl_ptr shared(X509_CRL* list) {

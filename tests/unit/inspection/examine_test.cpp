@@ -238,15 +238,16 @@ TEST_F(examining, only_the_chain_that_links_use_is_judged) {
   EXPECT_EQ(at(bundled, "dates").second.find("renew"), std::string::npos);
 }
 
-TEST_F(examining, a_block_that_is_left_out) {
+TEST_F(examining, a_damaged_block) {
   test::test_ca other("other");
   must("{ cat " + node_.ca + "; tail -c +2 " + other.files().cert + "; } >bent.pem");
   settings bent = good_;
   bent.ca_file = ca_.dir() + "/bent.pem";
   const auto found = all(bent);
-  expect_only(found, grade::bad, {"file"});
-  EXPECT_NE(at(found, "file").second.find("has a damaged BEGIN line"), std::string::npos);
-  must("{ cat " + node_.ca + "; sed 's/^/  /' " + other.files().cert + "; } >bent.pem");
+  expect_only(found, grade::bad, {"key", "start"});
+  EXPECT_NE(at(found, "key").second.find("has a damaged BEGIN line"), std::string::npos);
+  must("{ cat " + node_.ca + "; openssl x509 -trustout -addreject serverAuth -in " + other.files().cert +
+       "; } >bent.pem");
   expect_only(all(bent), grade::warning, {"file"});
 }
 

@@ -91,13 +91,13 @@ TEST_F(Formats, AKeyComesFromAUri) {
   EXPECT_THAT(refusal(by), HasSubstr("no provider of OpenSSL reads 'nothing:'"));
 }
 
-TEST_F(Formats, EveryWayToWriteTextIsReadAlike) {
+TEST_F(Formats, EveryWayToWriteTextIsReadAlikeOrRefusedWithItsCause) {
   const std::string plain = content(node_.cert);
   const std::string open = "-----BEGIN CERTIFICATE-----";
   struct variant {
     const char* name;
     std::string text;
-    const char* remark;  // what the log warns of; empty: nothing
+    const char* refusal;  // empty: it is read
   };
   const variant all[] = {{"a byte-order mark", "\xef\xbb\xbf" + plain, ""},
                          {"Windows line ends", replaced(plain, "\n", "\r\n"), ""},
@@ -110,22 +110,23 @@ TEST_F(Formats, EveryWayToWriteTextIsReadAlike) {
                           open + "\n" + replaced(plain.substr(28, plain.size() - 28 - 26), "\n", "") +
                               "\n-----END CERTIFICATE-----\n",
                           ""},
-                         {"indented", "  " + replaced(plain, "\n", "\n  "), "line 1: the block is indented"},
-                         {"no-break spaces", "\u00a0" + replaced(plain, "\n", "\n\u00a0"), "is indented"},
-                         {"one line", replaced(plain, "\n", " "), "stands on one line"},
-                         {"quoted line breaks", replaced(plain, "\n", "\\n"), "stands on one line"},
+                         {"indented", "  " + replaced(plain, "\n", "\n  "), ""},
+                         {"no-break spaces", "\u00a0" + replaced(plain, "\n", "\n\u00a0"), ""},
+                         {"one line", replaced(plain, "\n", " "), "in a line of its own"},
+                         {"quoted line breaks", replaced(plain, "\n", "\\n"), "in a line of its own"},
                          {"UTF-16, little", wide(plain, true), "UTF-16"},
                          {"UTF-16, big", wide(plain, false), "UTF-16"},
                          {"UTF-16, no mark", wide(plain, true).substr(2), "UTF-16"}};
-  for (const auto& [name, text, remark] : all) {
+  for (const auto& [name, text, refusal] : all) {
     SCOPED_TRACE(name);
     settings one = good_;
     one.cert_file = write("cert", text);
-    const std::string said = warnings(one);
-    if (*remark == '\0')
-      EXPECT_EQ(said, "");
-    else
-      EXPECT_THAT(said, AllOf(HasSubstr("socket.ssl_cert: " + one.cert_file), HasSubstr(remark)));
+    if (*refusal != '\0') {
+      EXPECT_THAT(test::load_error(one).text,
+                  AllOf(HasSubstr("socket.ssl_cert: " + one.cert_file), HasSubstr(refusal)));
+      continue;
+    }
+    EXPECT_EQ(warnings(one), "");
     EXPECT_EQ(test::load(one).own().fingerprint, test::load(good_).own().fingerprint);
   }
 }
@@ -144,39 +145,31 @@ TEST_F(Formats, BlocksOfABundleCountOrAreNamedWithTheirLine) {
     return warnings(bundle);
   };
   EXPECT_EQ(anchors(one + other, 2), "");
-  EXPECT_THAT(anchors(joined, 2), AllOf(HasSubstr("no line break before it"),
-                                        HasSubstr("line " + lines(joined.substr(0, one.size())) + ":")));
   must("openssl x509 -in " + second.files().cert + " -trustout -addtrust emailProtection -out trusted");
   EXPECT_EQ(anchors(one + content(dir_ / "trusted"), 2), "");
   EXPECT_EQ(anchors(one + "# " + replaced(other, "\n", "\n# "), 1), "") << "commented out on purpose";
   must("openssl x509 -in " + second.files().cert + " -trustout -addreject serverAuth -out distrusted");
   EXPECT_THAT(anchors(one + content(dir_ / "distrusted"), 1), HasSubstr("not to be trusted for TLS"));
 
-  // A block that OpenSSL would pass over costs nobody the start; it is said, with its line.
+  // Any block that cannot be read ends the load, also one that OpenSSL would pass over.
   const std::string line = "line " + lines(one) + ": the block ";
-  EXPECT_THAT(anchors(one + other.substr(1), 1), HasSubstr(line + "has a damaged BEGIN line"));
-  EXPECT_THAT(anchors(one + replaced(other, "-----BEGIN", "\u2014BEGIN"), 1),
-              HasSubstr(line + "has a damaged BEGIN"));
-  EXPECT_THAT(anchors(one + "> " + replaced(other, "\n", "\n> "), 1),
-              HasSubstr(line + "has other text before"));
-
-  EXPECT_THAT(anchors("-----BEGIN CERTIFICATE----- is how each of them begins\n" + one, 1),
-              HasSubstr("line 1: the block "))
-      << "prose";
-  EXPECT_THAT(anchors(one + "  " + other.substr(0, 300), 1), HasSubstr(line + "has no END line"));
-
-  // One that it would stumble over ends the load, as ever.
   const auto refused = [&](const std::string& text) {
     settings bundle = good_;
     bundle.ca_file = write("bundle", text);
     return test::load_error(bundle).text;
   };
+  for (const std::string& bent :
+       {other.substr(1), replaced(other, "-----BEGIN", "\u2014BEGIN"), "> " + replaced(other, "\n", "\n> ")})
+    EXPECT_THAT(refused(one + bent), HasSubstr(line + "has a damaged BEGIN line"));
+  EXPECT_THAT(refused(joined),
+              AllOf(HasSubstr("line 1: "), HasSubstr("END CERTIFICATE----- in a line of its own")));
   EXPECT_THAT(refused(one + other.substr(0, 300)),
               HasSubstr("certificate 2 in the file cannot be read (" + line + "has no END line"));
   EXPECT_THAT(refused(one + other.substr(0, 300) + "\n" + one), HasSubstr(line + "has no END line"));
   EXPECT_THAT(refused(one + replaced(other, "END CERTIFICATE-----", "END CERTIFICATE---")),
-              HasSubstr(line + "has a damaged END"));
-  EXPECT_THAT(refused(one + other.substr(0, 200) + "\u00e9" + other.substr(200)), HasSubstr("no base64"));
+              HasSubstr(line + "has no END line"));
+  EXPECT_THAT(refused(one + other.substr(0, 200) + "\u00e9" + other.substr(200)),
+              HasSubstr(line + "is damaged"));
   EXPECT_THAT(refused(one + other.substr(0, 200) + other.substr(260)),
               HasSubstr("certificate 2 in the file cannot be read (line"));
   EXPECT_THAT(refused(other.substr(1)), HasSubstr("line 1: the block has a damaged BEGIN line"));
@@ -248,12 +241,12 @@ TEST_F(Formats, ListsToo) {
   ASSERT_TRUE(write_crl(what, std::time(nullptr)));
   must("openssl crl -in crl.pem -outform der -out crl.der");
   settings listed = good_;
-  for (const std::string& file : {dir_ / "crl.der", write("wide", wide(content(dir_ / "crl.pem"), true))}) {
+  for (const std::string& file : {dir_ / "crl.der", write("indented", "  " + content(dir_ / "crl.pem"))}) {
     listed.crl_file = file;
     EXPECT_EQ(test::load(listed).lists().size(), 1U);
   }
-  listed.crl_file = write("bent", "  " + content(dir_ / "crl.pem"));
-  EXPECT_THAT(warnings(listed), HasSubstr("line 1: the block is indented"));
+  listed.crl_file = write("wide", wide(content(dir_ / "crl.pem"), true));
+  EXPECT_THAT(test::load_error(listed).text, HasSubstr("is in UTF-16"));
 }
 
 TEST_F(Formats, KeysThatAreNoneOfTls) {
