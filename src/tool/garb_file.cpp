@@ -14,108 +14,56 @@
 namespace hauberk::tool {
 namespace {
 
-constexpr std::size_t garb_bytes_max = 1U << 20U;  ///< of the file, and of all values together
-constexpr std::string_view name_characters =
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
+constexpr std::size_t garb_bytes_max = 1U << 20U;
 
-class shell_reader {
- public:
-  using variables = std::map<std::string, base::options::assignment, std::less<>>;
+using garb_variables = std::map<std::string, base::options::assignment, std::less<>>;
 
-  shell_reader(std::string_view text, std::string path) : rest_(text), path_(std::move(path)) {}
+/// A line without the blanks around it, and without `export`.
+std::string_view statement_in(std::string_view line) {
+  line = base::options::trim(line);
+  return line.starts_with("export ") ? base::options::trim(line.substr(line.find(' '))) : line;
+}
 
-  result<variables> run() {
-    skip("\xef\xbb\xbf");
-    while (!rest_.empty()) {
-      if (rest_.front() == '#') {
-        rest_.remove_prefix(std::min(rest_.find('\n'), rest_.size()));
-      } else if (is_separator()) {
-        take();
-      } else if (!skip("export ")) {
-        if (const auto good = read_assignment(); !good) return good.error();
-      }
+result<garb_variables> read_variables(std::string_view text, const std::string& path) {
+  garb_variables all;
+  std::istringstream lines{std::string(text)};
+  std::size_t number = 0;
+  for (std::string whole; std::getline(lines, whole);) {
+    const std::size_t first_line = ++number;
+    const auto problem = [&](const std::string& words) {
+      return error(errc::bad_option, fmt::format("{}, line {}: {}", path, first_line, words));
+    };
+    const std::string_view line = statement_in(whole);
+    if (line.empty() || line.starts_with('#')) continue;
+    const std::string name(line.substr(0, line.find('=')));
+    constexpr const char* expected =
+        "expected NAME=\"value\" alone in its line, with no blank at the '=' and the whole value in quotes";
+    if (name == line || name.empty() || !std::ranges::all_of(name, base::is_key_character))
+      return problem(expected);
+
+    std::string rest(line.substr(name.size() + 1));
+    const std::string quote = rest.starts_with('"') || rest.starts_with('\'') ? rest.substr(0, 1) : "";
+    for (std::string more = rest.substr(quote.size()); more.find(quote) == std::string::npos; ++number) {
+      if (!std::getline(lines, more)) return problem("the quote in the value of " + name + " is not closed");
+      if (rest.ends_with('\r')) rest.pop_back();
+      if (rest.ends_with('\\'))
+        rest.pop_back();  // it joins the lines
+      else
+        rest += '\n';
+      rest += more;
     }
-    return std::move(found_);
+    const std::size_t end =
+        quote.empty() ? std::min(rest.find_first_of(" \t;\"'"), rest.size()) : rest.find(quote, 1);
+    const std::string value = rest.substr(quote.size(), end - quote.size());
+    if (quote != "'" && value.find_first_of("$`\\") != std::string::npos)
+      return problem("no shell reads this file, so " + name +
+                     " cannot have $, ` or \\: write the value itself");
+    const std::string_view after = base::options::trim(std::string_view(rest).substr(end + quote.size()));
+    if (!after.empty() && after != ";" && !after.starts_with('#')) return problem(expected);
+    all[name] = {name, value, first_line, false, path};
   }
-
- private:
-  [[nodiscard]] bool is_separator() const {
-    return std::string_view(" \t\r\n;").find(rest_.front()) != std::string_view::npos;
-  }
-  char take() {
-    const char next = rest_.front();
-    rest_.remove_prefix(1);
-    if (next == '\n') ++line_;
-    return next;
-  }
-  bool skip(std::string_view text) {
-    if (!rest_.starts_with(text)) return false;
-    for (std::size_t i = 0; i < text.size(); ++i) take();
-    return true;
-  }
-  std::string take_name() {
-    const std::string_view name = rest_.substr(0, rest_.find_first_not_of(name_characters));
-    rest_.remove_prefix(name.size());
-    return std::string(name);
-  }
-  [[nodiscard]] error problem(std::size_t line, std::string_view words) const {
-    return {errc::bad_option, fmt::format("{}, line {}: {}", path_, line, words)};
-  }
-
-  result<void> read_assignment() {
-    base::options::assignment one{take_name(), "", line_, false, path_};
-    if (one.key.empty() || !skip("="))
-      return problem(line_,
-                     "expected NAME=\"value\", with no blank at the '=' and the whole value in quotes");
-    char quote = 0;
-    while (!rest_.empty() && (quote != 0 || !is_separator())) {
-      if (rest_.front() == quote) {
-        take();
-        quote = 0;
-      } else if (quote == 0 && (rest_.front() == '"' || rest_.front() == '\'')) {
-        quote = take();
-      } else if (quote == '\'') {
-        one.value += take();
-      } else if (auto good = read_piece(one.value, quote == '"'); !good) {
-        return good;
-      }
-    }
-    if (quote != 0) return problem(one.line, "the quote in the value of " + one.key + " is not closed");
-    found_[one.key] = one;
-    return {};
-  }
-
-  /// A character, or the value of a variable.
-  result<void> read_piece(std::string& value, bool is_quoted) {
-    if (skip("\\\n") || skip("\\\r\n")) return {};
-    const char next = take();
-    if (next == '$' || next == '`') return expand(value, next == '$');
-    const bool escapes =
-        next == '\\' && !rest_.empty() &&
-        (!is_quoted || std::string_view("$`\"\\").find(rest_.front()) != std::string_view::npos);
-    value += escapes ? take() : next;
-    return {};
-  }
-
-  result<void> expand(std::string& value, bool may_be_name) {
-    const bool has_braces = skip("{");
-    const auto known = found_.find(take_name());
-    if (!may_be_name || known == found_.end() || (has_braces && !skip("}")))
-      return problem(
-          line_,
-          "no shell reads this file, so only variables of earlier lines can be used: write the value "
-          "itself");
-    expanded_ += known->second.value.size();
-    if (expanded_ > garb_bytes_max) return problem(line_, "the values have more than 1 MiB");
-    value += known->second.value;
-    return {};
-  }
-
-  std::string_view rest_;
-  std::string path_;
-  std::size_t line_ = 1, expanded_ = 0;
-  variables found_;
-};
+  return all;
+}
 
 }  // namespace
 
@@ -124,17 +72,14 @@ std::optional<std::string> garb_text_of(const std::string& path) {
   if (std::filesystem::file_size(path, no_plain_file) > garb_bytes_max || no_plain_file) return std::nullopt;
   std::stringstream text;
   text << std::ifstream(path).rdbuf();
-  for (std::string whole; std::getline(text, whole);) {
-    std::string_view line = base::options::trim(whole);
-    if (line.starts_with("export ")) line = base::options::trim(line.substr(line.find(' ')));
+  for (std::string line; std::getline(text, line);)
     for (const char* name : {"GALERA_NODES", "GALERA_GROUP", "GALERA_OPTIONS"})
-      if (line.starts_with(name)) return text.str();
-  }
+      if (statement_in(line).starts_with(name)) return text.str();
   return std::nullopt;
 }
 
 result<std::vector<base::options::assignment>> read_garb(std::string_view text, const std::string& path) {
-  auto set = shell_reader(text, path).run();
+  auto set = read_variables(text, path);
   if (!set) return set.error();
   for (const char* needed : {"GALERA_NODES", "GALERA_GROUP"})
     if (base::options::trim((*set)[needed].value).empty())

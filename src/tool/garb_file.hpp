@@ -1,4 +1,4 @@
-// The settings of Galera's arbitrator, `/etc/default/garb`: assignments in the language of a shell.
+// The settings of Galera's arbitrator, `/etc/default/garb`: lines of NAME=value.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace hauberk::tool {
 [[nodiscard]] std::optional<std::string> garb_text_of(const std::string& path);
 
 /// The options of an arbitrator with these settings. No shell runs, so of its language there are only
-/// comments, `export`, quotes, `\`, and `$NAME` or `${NAME}` of an earlier line. Errors: bad_option.
+/// comments, `export`, and quotes around a whole value, which may have several lines. Errors: bad_option.
 [[nodiscard]] result<std::vector<base::options::assignment>> read_garb(std::string_view text,
                                                                        const std::string& path);
 

@@ -24,10 +24,10 @@ std::string garb_settings(const std::string& text) {
 TEST(GarbFile, MeansTheSameHoweverItIsTyped) {
   for (const char* text :
        {"GALERA_NODES=\"a:1 b\"\nGALERA_GROUP=\"my shop\"\nGALERA_OPTIONS=\"pc.weight=2;base_dir=/tmp\"\n",
-        "\xef\xbb\xbfGALERA_NODES='a:1, b'\r\nGALERA_GROUP=my\\ shop # ours\r\nGALERA_OPTIONS=pc.weight=2",
-        "# GALERA_GROUP=\"x\"\n  export GALERA_NODES=a:1,b; GALERA_GROUP=old\nGALERA_GROUP='my 'shop\n"
+        "\xef\xbb\xbfGALERA_NODES='a:1, b'\r\nGALERA_GROUP='my shop' # ours\r\nGALERA_OPTIONS=pc.weight=2",
+        "# GALERA_GROUP=\"x\"\n  export GALERA_NODES=a:1,b;\nGALERA_GROUP=old\nGALERA_GROUP='my shop'\n"
         "GALERA_OPTIONS=\"gcs.fc_single_primary=yes; \\\n pc.weight=2\"\nLOG_FILE=/var/log/garb.log\n",
-        "A=a:1\nGALERA_NODES=\"${A}\n  b\"\nGALERA_GROUP=my\nGALERA_GROUP=\"$GALERA_GROUP shop\"\n"
+        "GALERA_NODES=\"a:1\r\n  b\"\r\n\r\nGALERA_GROUP=\"my \\\r\nshop\"  \r\n"
         "GALERA_OPTIONS='pc.weight=2'\nWORK_DIR=\n"})
     EXPECT_THAT(garb_settings(text), testing::MatchesRegex(R"(my shop\|a:1,+b\|2\|/var/lib/hauberk)"))
         << text;
@@ -39,8 +39,6 @@ TEST(GarbFile, MayNameTheStateFolder) {
 }
 
 TEST(GarbFile, IsRefusedWithItsTrueCause) {
-  std::string doubling = "GALERA_GROUP=g\nA=aaaaaaaa\n";
-  for (int i = 0; i < 64; ++i) doubling += "A=$A$A\n";
   for (const auto& [text, cause] : std::initializer_list<std::pair<std::string, const char*>>{
            {"GALERA_NODES=a", "GALERA_GROUP is not set"},
            {"GALERA_NODES=\"\"\nGALERA_GROUP=g", "GALERA_NODES is not set"},
@@ -50,7 +48,10 @@ TEST(GarbFile, IsRefusedWithItsTrueCause) {
            {"GALERA_GROUP=$(hostname)", "no shell reads this file"},
            {"GALERA_GROUP=\"`hostname`\"", "no shell reads this file"},
            {"GALERA_GROUP=g\nGALERA_NODES=a\nGALERA_OPTIONS='gcs.fc_mimit=1'", "line 3: unknown option"},
-           {doubling, "more than 1 MiB"}})
+           {"A=a\nGALERA_NODES=\"${A}\"", "line 2: no shell reads this file"},
+           {"GALERA_GROUP=my\\ shop", "no shell reads this file"},
+           {"GALERA_GROUP='my 'shop", "line 1: expected NAME="},
+           {"GALERA_NODES=a; GALERA_GROUP=g", "line 1: expected NAME="}})
     EXPECT_THAT(garb_settings(text), testing::HasSubstr(cause)) << text;
 }
 
@@ -76,7 +77,7 @@ TEST(GarbFile, AnyTextIsReadOrRefusedInOneLine) {
   base::random chance(34);
   int read = 0;
   for (int round = 0; round < 20000; ++round) {
-    std::string text = "GALERA_NODES=a GALERA_GROUP=";
+    std::string text = "GALERA_NODES=a\nGALERA_GROUP=";
     for (auto count = chance.next() % 8; count > 0; --count) text += pieces[chance.next() % pieces.size()];
     const auto lines = read_garb(text, "garb");
     if (lines)
