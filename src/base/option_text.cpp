@@ -1,6 +1,5 @@
-// From text to assignments: strings, option files, and of a database server's file what is ours.
+// From text to assignments: strings, and option files in Hauberk's grammar.
 #include <algorithm>
-#include <array>
 #include <iterator>
 
 #include "base/characters.hpp"
@@ -34,71 +33,13 @@ std::size_t space_at(std::string_view text) {
   return 0;
 }
 
-/// Sections that a MariaDB or MySQL server reads: [mysqld], [mariadb-10.11], [galera] and the like.
-bool is_server_section(std::string_view name) {
-  constexpr std::array<std::string_view, 6> names = {"mysqld", "mariadbd",      "mariadb",
-                                                     "server", "client-server", "galera"};
-  return std::ranges::any_of(names, [&](std::string_view one) {
-    return name.starts_with(one) && name.find_first_not_of("0123456789.-", one.size()) == name.npos;
-  });
-}
-
-/// Sections of the programs that share a file with a server.
-bool is_program_section(std::string_view name) {
-  constexpr std::array<std::string_view, 8> names = {"client", "my",         "maria", "aria",
-                                                     "isam",   "xtrabackup", "sst",   "garb"};
-  return std::ranges::any_of(names, [&](std::string_view one) { return name.starts_with(one); });
-}
-
-/// `line` begins with the bracket.
-std::string section_name(std::string_view line) {
-  return lower(trim(line.substr(1, std::min(line.find(']'), line.size()) - 1)));
-}
-
-/// Whether there is a section of a server or of its programs: then those that nobody knows are others', too.
-bool is_shared(std::string_view text) {
-  while (!text.empty()) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    while (const std::size_t size = space_at(line)) line.remove_prefix(size);
-    if (!line.starts_with('[')) continue;
-    const std::string name = section_name(line);
-    if (is_server_section(name) || is_program_section(name)) return true;
-  }
-  return false;
-}
-
-/// Variables of a server that are no options of ours. They may lack a value, and a value may have any
-/// character: it ends with its line.
-bool is_server_variable(std::string_view key) {
-  if (key == data_folder) return true;
-  return key.starts_with("wsrep_") && !key.starts_with("wsrep_cluster_") &&
-         !key.starts_with("wsrep_provider_") && key != "wsrep_node_name" && key != "wsrep_node_address";
-}
-
-std::string value_of_variable(std::string_view text) {
-  text = trim(text);
-  const bool is_quoted = text.starts_with('"') || text.starts_with('\'');
-  std::string value(is_quoted ? text.substr(1, text.find(text.front(), 1) - 1)
-                              : trim(text.substr(0, text.find('#'))));
-  std::ranges::replace_if(value, is_control, ' ');  // it may be shown in a line
-  return value;
-}
-
 /// What a text is, which decides what a `;` at the beginning of a line means.
 enum class kind { string, file, provider_options };
 
 class scanner {
  public:
-  scanner(std::string_view text, kind of, std::size_t line = 1, const includer* files = nullptr,
-          server_lines wanted = server_lines::for_replication)
-      : text_(text),
-        kind_(of),
-        first_line_(line),
-        line_(line),
-        files_(files),
-        wanted_(wanted),
-        is_shared_(is_shared(text)) {}
+  scanner(std::string_view text, kind of, std::size_t line = 1, includer files = {})
+      : text_(text), kind_(of), first_line_(line), line_(line), files_(std::move(files)) {}
 
   result<std::vector<assignment>> run() {
     for (;;) {
@@ -112,9 +53,6 @@ class scanner {
   }
 
  private:
-  /// Whose lines these are.
-  enum class section { ours, server, others };
-
   [[nodiscard]] bool at_end() const { return at_ == text_.size(); }
   [[nodiscard]] char peek() const { return text_[at_]; }
   [[nodiscard]] std::string_view rest() const { return text_.substr(at_); }
@@ -154,33 +92,6 @@ class scanner {
     return space_at(text_.substr(at_ - 1)) == 1 && (next == text_.npos || text_[next] == '\n');
   }
 
-  /// Whether the line that begins here is somebody else's, which may look like anything.
-  [[nodiscard]] bool is_foreign() const {
-    if (section_ != section::server) return section_ == section::others;
-    const std::string_view line = rest_of_line();
-    const std::size_t equals = line.find('=');
-    const std::string key = plain_key(trim(line.substr(0, equals)));
-    if (key.starts_with("wsrep_")) return false;
-    return equals == line.npos || (key.find('.') == key.npos && !key.starts_with("base_"));
-  }
-
-  /// Takes the line that begins here, if it is one.
-  bool take_server_variable() {
-    if (section_ != section::server) return false;
-    const std::string_view line = rest_of_line();
-    const std::size_t end = std::min(line.find_first_of("=#"), line.size());
-    std::string key = plain_key(trim(line.substr(0, end)));
-    const bool is_wanted = is_server_variable(key) || (wanted_ == server_lines::all && is_foreign());
-    if (!is_wanted || !std::ranges::all_of(key, is_key_character)) return false;
-    std::ranges::replace(key, '-', '_');
-    const bool has_value = line.substr(end).starts_with('=');
-    const char* name_alone = wanted_ == server_lines::all ? "on" : "";  // `NAME=` switches nothing on
-    found_.push_back(
-        {std::move(key), has_value ? value_of_variable(line.substr(end + 1)) : name_alone, line_, true});
-    skip_line();
-    return true;
-  }
-
   /// False at the end of the text.
   result<bool> find_assignment() {
     while (!at_end()) {
@@ -201,29 +112,19 @@ class scanner {
         skip_join();
         begins_line_ = false;
       } else if (begins_line_ && (peek() == '[' || peek() == '!')) {
-        if (auto done = peek() == '[' ? enter_section() : include(); !done) return done.error();
-      } else if (!begins_line_ || !take_server_variable()) {
-        if (!begins_line_ || !is_foreign()) {
-          begins_line_ = false;
-          return true;
-        }
-        skip_line();
+        if (auto done = peek() == '[' ? skip_heading() : include(); !done) return done.error();
+      } else {
+        begins_line_ = false;
+        return true;
       }
     }
     return false;
   }
 
-  result<void> enter_section() {
+  result<void> skip_heading() {
     const std::size_t close = text_.find_first_of("]\n", at_);
     if (close == text_.npos || text_[close] == '\n')
       return problem(line_, "'" + shown(rest_of_line()) + "' begins a section, but has no ']'");
-    const std::string name = section_name(text_.substr(at_, close + 1 - at_));
-    if (is_server_section(name)) {
-      section_ = section::server;
-    } else {
-      const bool is_others = is_program_section(name) || (is_shared_ && !name.starts_with("hauberk"));
-      section_ = is_others ? section::others : section::ours;
-    }
     at_ = close + 1;
     return {};
   }
@@ -232,10 +133,10 @@ class scanner {
     const std::string line(trim(rest_of_line()));
     if (!line.starts_with("!include") || std::ranges::any_of(line, is_control))
       return problem(line_, "'" + shown(line) + "' is unknown: expected !include FILE or !includedir FOLDER");
-    if (files_ == nullptr) {
-      found_.push_back({shown(line), "only an option file can include others", line_, true});
+    if (!files_) {
+      found_.push_back(note("'" + shown(line) + "' is ignored: only an option file can include others"));
     } else {
-      auto read = (*files_)(line);
+      auto read = files_(line);
       if (!read) return read.error();
       std::ranges::move(*read, std::back_inserter(found_));
     }
@@ -254,7 +155,7 @@ class scanner {
     if (!std::all_of(key.begin(), key.end(), is_key_character))
       return problem(line_, "'" + shown(key) + "' is not a key (letters, digits, '.', '_' and '-')");
     one.key = plain_key(key);
-    one.is_shared = section_ == section::server || one.key.size() < key.size();  // without its loose-
+    one.is_shared = one.key.size() < key.size();  // without its loose-
     at_ += end + 1;
     const bool is_nested = one.key == provider_options;
     if (auto read = is_nested ? read_options(one) : read_value(one); !read) return read.error();
@@ -328,24 +229,12 @@ class scanner {
     one.value += "\\\n";
   }
 
-  /// A server reads \n, \r, \t and \s in its file as white space.
-  [[nodiscard]] bool is_escaped_space() const {
-    return section_ == section::server && rest().size() > 1 && peek() == '\\' &&
-           std::string_view("nrts").find(rest()[1]) != std::string_view::npos;
-  }
-  void keep_escaped_space(assignment& one) {
-    one.value += rest()[1] == 'n' ? '\n' : ' ';
-    at_ += 2;
-  }
-
   result<void> read_quoted(assignment& one) {
     const std::size_t opened = line_;
     const char quote = take();
     while (!at_end() && peek() != quote) {
       if (one.key == provider_options && is_join())
         keep_join(one);
-      else if (one.key == provider_options && is_escaped_space())
-        keep_escaped_space(one);
       else if (auto read = read_character(one); !read)
         return read.error();
     }
@@ -372,10 +261,7 @@ class scanner {
   std::string_view text_;
   kind kind_;
   std::size_t first_line_, line_;
-  const includer* files_;
-  server_lines wanted_;
-  bool is_shared_;
-  section section_ = section::ours;
+  includer files_;
   std::size_t at_ = 0;
   std::size_t blank_until_ = 0;  ///< from the beginning of the line to here there is nothing but white space
   bool begins_line_ = true;      ///< nothing was read from this line, or from one that it is joined to
@@ -430,10 +316,10 @@ result<std::vector<assignment>> parse(std::string_view text) {
   return scanner(text, kind::string).run();
 }
 
-result<std::vector<assignment>> parse_file(std::string text, const includer& files, server_lines wanted) {
+result<std::vector<assignment>> parse_file(std::string text, const includer& files) {
   if (auto good = check_text(text); !good) return good.error();
   if (text.find('\n') == std::string::npos) std::ranges::replace(text, '\r', '\n');  // old line ends
-  return scanner(text, kind::file, 1, &files, wanted).run();
+  return scanner(text, kind::file, 1, files).run();
 }
 
 result<std::vector<assignment>> parse_provider_options(const assignment& from) {

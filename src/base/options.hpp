@@ -8,9 +8,7 @@
 // A `#` where an assignment could begin, or after white space, starts a comment up to the end of the line.
 // `\` makes the next character an ordinary one, inside quotes too; before a newline it joins the lines.
 // In a file, a line that begins with `;` is a comment, too.
-//
-// A database server's my.cnf is read as well: of sections such as [mysqld] the wsrep_ keys, datadir and
-// keys with a dot, of its other programs' sections nothing. Other section lines are headings.
+// A line such as `[tls]` is a heading, and means nothing.
 #pragma once
 
 #include <cstdint>
@@ -38,18 +36,17 @@ struct assignment {
 /// `value` as `parse` reads it, in quotes if it needs them.
 [[nodiscard]] std::string quoted(std::string_view value);
 
+/// A remark about the text, to stand among its pairs. Its key begins with `!`.
+[[nodiscard]] inline assignment note(const std::string& sentence) { return {"!" + sentence, ""}; }
+
 /// All pairs in order, repetitions included. Errors: bad_option with the line and what was expected. A line
-/// `!include …` becomes a pair: the line, and why it is passed over.
+/// `!include …` becomes a note.
 [[nodiscard]] result<std::vector<assignment>> parse(std::string_view text);
 
 /// Reads what a line `!include FILE` or `!includedir FOLDER` names.
 using includer = std::function<result<std::vector<assignment>>(const std::string& line)>;
-/// Which lines of a server's sections are read. With `all`, every `-` in a key becomes `_`, as the server has
-/// it.
-enum class server_lines { for_replication, all };
 /// The same for the text of an option file.
-[[nodiscard]] result<std::vector<assignment>> parse_file(std::string text, const includer& files,
-                                                         server_lines wanted = server_lines::for_replication);
+[[nodiscard]] result<std::vector<assignment>> parse_file(std::string text, const includer& files);
 
 /// The one line of a server that is read although it is not about replication.
 inline constexpr std::string_view data_folder = "datadir";

@@ -16,14 +16,17 @@
 namespace hauberk::tool {
 namespace {
 
-/// Options are often incomplete only because their file is that of a server without our provider.
+/// Options are often incomplete only because their file is that of a server without our provider, or has a
+/// flaw.
 error with_cause(const error& why, const std::vector<base::options::assignment>& all,
                  const std::string& file) {
-  if (options::has_server_profile(all)) return why;
   const bool is_galera = loads_galera(all);
-  if (!is_galera && !(why.text.starts_with("option group.name is missing") &&
-                      std::ranges::any_of(all_server_lines(file), &base::options::assignment::is_shared)))
-    return why;
+  const bool is_my_cnf = !all_server_lines(file).empty();
+  if (is_my_cnf && !is_galera)
+    for (const my_cnf::flaw& flaw : flaws_of(file))
+      if (!flaw.may_be_meant) return {why.code, why.text + ". Also, " + flaw.problem + ": " + flaw.change};
+  const bool lacks_provider = is_my_cnf && why.text.starts_with("option group.name is missing");
+  if (options::has_server_profile(all) || (!is_galera && !lacks_provider)) return why;
   return {
       why.code,
       file + (is_galera ? " loads Galera's provider, not Hauberk's" : " makes this server load no provider") +

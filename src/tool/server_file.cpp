@@ -1,14 +1,14 @@
 #include "tool/server_file.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cstdio>
 #include <filesystem>
 #include <optional>
 #include <utility>
 
-#include "api/options/option_file.hpp"
 #include "api/options/server_profile.hpp"
 #include "api/options/values.hpp"
-#include "tool/server_groups.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -52,76 +52,42 @@ bool holds_database(const std::string& folder) {
              [&](const char* name) { return fs::exists(fs::path(folder) / name, unknown); });
 }
 
-std::vector<file_line> variables_of(const my_cnf& file) {
-  std::vector<file_line> lines;
-  lines.reserve(file.settings.size());
-  for (const my_cnf::setting& one : file.settings)
-    lines.push_back({variable_of(one.name), one.value.value_or("on"), one.at.number, true, one.at.file});
-  return lines;
+/// The "10.11" of this machine's server, or nothing. Debian gives ordinary users no /usr/sbin in their PATH.
+std::string installed_version() {
+  std::FILE* const pipe = ::popen("PATH=$PATH:/usr/sbin mariadbd --no-defaults --version 2>/dev/null", "r");
+  if (pipe == nullptr) return {};
+  std::array<char, 1024> bytes{};
+  const std::string_view said(bytes.data(), std::fread(bytes.data(), 1, bytes.size(), pipe));
+  ::pclose(pipe);
+  constexpr std::string_view mark = " Ver ";
+  const std::size_t at = said.find(mark);
+  if (at == said.npos) return {};
+  const std::string_view version = said.substr(at + mark.size());
+  return std::string(version.substr(0, version.find('.', version.find('.') + 1)));
 }
 
-/// Nothing unless a server starts from this file, and loads our provider.
-std::optional<my_cnf> file_of_our_server(const std::string& path, purpose use) {
-  // An arbitrator may have the file of a server at another machine.
-  auto file = read_my_cnf(path, server_groups(use != purpose::look));
-  const bool is_it = file && std::ranges::none_of(file->flaws, &my_cnf::flaw::stops_server) &&
-                     loads_our_provider(variables_of(*file));
-  return is_it ? std::move(file) : std::nullopt;
-}
-
-/// Lines that follow each other in a file are one text, in which each keeps its number.
-result<void> add_own_lines(const std::vector<my_cnf::line>& own, std::vector<file_line>& lines) {
-  for (auto one = own.begin(); one != own.end();) {
-    const std::string& path = one->file;
-    std::string text;
-    for (std::size_t number = 0; one != own.end() && one->file == path && one->number > number; ++one)
-      text += std::string(one->number - 1 - std::exchange(number, one->number), '\n') + one->text + '\n';
-    auto read = base::options::parse_file(
-        std::move(text), [](const std::string& /*line*/) { return std::vector<file_line>(); });
-    if (!read) return error(read.error().code, path + ": " + read.error().text);
-    for (file_line& line : *read) lines.emplace_back(std::move(line)).file = path;
-  }
-  return {};
+my_cnf as_local_server_reads(const std::string& path) {
+  return read_my_cnf(path, options::server_groups(installed_version)).value_or(my_cnf());
 }
 
 }  // namespace
 
+// An arbitrator may have the file of a server at another machine.
 result<std::vector<file_line>> read_config_file(const std::string& path, purpose use) {
-  const auto file = file_of_our_server(path, use);
-  if (!file) {
-    auto lines = options::read_option_file(path);
-    if (lines && use == purpose::look) drop_other_versions(*lines);
-    return lines;
-  }
-  std::vector<file_line> lines = variables_of(*file);
-  std::erase_if(lines, [](const file_line& one) {
-    return !one.key.starts_with("wsrep_") && !one.key.starts_with("base_") &&
-           one.key != base::options::data_folder && one.key.find('.') == std::string::npos;
-  });
-  if (auto added = add_own_lines(file->own_lines, lines); !added) return added.error();
-  return lines;
+  return options::read_option_file(
+      path, use == purpose::look ? options::server_groups(installed_version) : options::server_groups());
 }
 
-std::vector<my_cnf::flaw> flaws_of(const std::string& path) {
-  return read_my_cnf(path, server_groups(false)).value_or(my_cnf()).flaws;
-}
+std::vector<my_cnf::flaw> flaws_of(const std::string& path) { return as_local_server_reads(path).flaws; }
 
 std::vector<file_line> all_server_lines(const std::string& path) {
-  if (const auto file = file_of_our_server(path, purpose::look)) return variables_of(*file);
-  std::error_code unknown;
-  if (!fs::is_regular_file(path, unknown)) return {};
-  auto lines = options::read_option_file(path, base::options::server_lines::all);
-  if (!lines) return {};
-  drop_other_versions(*lines);
-  return std::move(*lines);
+  return as_local_server_reads(path).variables();
 }
 
 // Debian's comes first, and then Red Hat's. A file with a mistake counts, so that `doctor` names that.
 std::optional<std::string> file_of_local_server() {
   for (const char* path : {"/etc/mysql/my.cnf", "/etc/my.cnf"})
-    if (const auto file = read_my_cnf(path, server_groups(false));
-        file && loads_our_provider(variables_of(*file)))
-      return path;
+    if (loads_our_provider(all_server_lines(path))) return path;
   return std::nullopt;
 }
 
@@ -137,6 +103,8 @@ void adapt_server_file(std::vector<file_line>& lines, purpose use) {
   if (!arbitrates && !loads_our_provider(lines)) return;
   const std::string data_folder = data_folder_of(lines);
   std::erase_if(lines, is_void);
+  if (use == purpose::look)  // notes about the file: `doctor` has them as flaws
+    std::erase_if(lines, [](const file_line& line) { return line.key.starts_with('!'); });
   std::ranges::stable_sort(lines, {}, rank_of);
   if (use != purpose::look)
     lines.insert(

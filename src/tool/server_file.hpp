@@ -5,11 +5,15 @@
 #include <string>
 #include <vector>
 
+#include "api/options/option_file.hpp"
 #include "base/options.hpp"
 #include "hauberk/config.hpp"
-#include "tool/my_cnf.hpp"
 
 namespace hauberk::tool {
+
+using options::my_cnf;
+using options::read_my_cnf;
+using options::variable_of;
 
 /// What a command does with the options.
 enum class purpose {
@@ -21,15 +25,15 @@ enum class purpose {
 
 inline constexpr const char* arbitrator_folder = "/var/lib/hauberk";
 
-/// By the server's rules if a server starts from that file with our provider, and else by Hauberk's grammar.
-/// Errors: bad_file, bad_option.
+/// For `look`, a group such as [mariadb-10.11] counts only if this machine's server reads it. Errors:
+/// bad_file, bad_option.
 [[nodiscard]] result<std::vector<base::options::assignment>> read_config_file(const std::string& path,
                                                                               purpose use);
 
 /// What this machine's server refuses or passes over in this file, and in those that it includes.
 [[nodiscard]] std::vector<my_cnf::flaw> flaws_of(const std::string& path);
 
-/// All lines of this file that this machine's server reads. Empty for a pipe, and for a file with an error.
+/// All lines of this file that this machine's server reads. Empty for a pipe.
 [[nodiscard]] std::vector<base::options::assignment> all_server_lines(const std::string& path);
 
 /// The option file of this machine's server, if that loads our provider.

@@ -1,6 +1,4 @@
 // A server's option files: the tool reads them as MariaDB's own `my_print_defaults` does.
-#include "tool/my_cnf.hpp"
-
 #include <gmock/gmock.h>
 
 #include <filesystem>
@@ -9,6 +7,7 @@
 #include "base/random.hpp"
 #include "tool/files_test.hpp"
 #include "tool/options.hpp"
+#include "tool/server_file.hpp"
 #include "unit/tls/shell.hpp"
 
 namespace hauberk::tool {
@@ -112,6 +111,26 @@ TEST_F(MyCnf, AFileThatStopsTheServerStillServesACommand) {
   ASSERT_EQ(said.flaws.size(), 1U);
   EXPECT_TRUE(said.flaws.front().stops_server);
   EXPECT_THAT(said.flaws.front().what, HasSubstr("'gmcast.segment' in " + (folder_ / "my.cnf") + ", line 6"));
+}
+
+TEST_F(MyCnf, AFileThatTheServerSkipsIsNamed) {
+  const std::string more =
+      write("more.cnf", "\xef\xbb\xbf[mysqld]\r\nwsrep_provider=/x/libhauberk_wsrep.so\r\n");
+  EXPECT_TRUE(read_options(more, {})) << "named itself, it is read";
+  EXPECT_TRUE(read_options(write("mac.cnf", "[mysqld]\rwsrep_provider=/x/libhauberk_wsrep.so\r"), {}));
+  const auto refused = read_options(write("my.cnf", "[mysqld]\nport=1\n!include " + more), {});
+  ASSERT_FALSE(refused);
+  EXPECT_THAT(refused.error().text, HasSubstr("more.cnf, which has a byte-order mark"));
+}
+
+TEST_F(MyCnf, GroupsOfOtherVersionsAreLeftOut) {
+  const auto of_11_8 = options::server_groups([] { return "11.8"; });
+  for (const char* name : {"mysqld", "galera", "mysqld-11.8", "mariadb-11.8", "mariadbd-11"})
+    EXPECT_TRUE(of_11_8(name)) << name;
+  for (const char* name :
+       {"mariadb-10.11", "mariadb-12", "mysqld-11", "mariadb-1", "mariadb-client", "mysqld2"})
+    EXPECT_FALSE(of_11_8(name)) << name;
+  EXPECT_TRUE(options::server_groups()("mariadb-10.11"));
 }
 
 TEST_F(MyCnf, AnOptionalFolderIsReadAndMayBeMissing) {

@@ -29,19 +29,58 @@ class OptionFile : public test::files_test {
 
 TEST_F(OptionFile, IncludesOthersAsAServerDoes) {
   write("conf.d/20.cnf", "[mysqld]\nwsrep_node_name=db2\n");
-  write("conf.d/10.cnf", "[mysqld]\nwsrep_node_name=db1\n!include ../last\n");
+  write("conf.d/10.cnf", "[mysqld]\nwsrep_node_name=db1\n!include " + (folder_ / "last"));
   write("conf.d/30.txt", "wsrep_node_name=db3\n");
-  write("last", "pc.weight=2");
+  write("last", "[hauberk]\npc.weight=2");
   const std::string path = write(
       "my.cnf", "!includedir conf.d\n!include " + (folder_ / "conf.d/30.txt") + "\n!include 'gone.cnf'\na=1");
-  EXPECT_THAT(pairs_of(path),
-              ElementsAre("wsrep_node_name=db1", "pc.weight=2", "wsrep_node_name=db2", "wsrep_node_name=db3",
-                          AllOf(HasSubstr("!include 'gone.cnf'="), HasSubstr("No such file")), "a=1"));
+  EXPECT_THAT(
+      pairs_of(path),
+      ElementsAre("wsrep_node_name=db1", "pc.weight=2", "wsrep_node_name=db2", "wsrep_node_name=db3",
+                  AllOf(HasSubstr("'!include 'gone.cnf'' is ignored"), HasSubstr("No such file")), "a=1"));
   const auto options =
       read_options(write("it.cnf", "!includedir nowhere/\nsocket.ssl=no"), {"group.name=g; node.name=n"});
   ASSERT_TRUE(options) << options.error().text;
   EXPECT_THAT(options->notes(),
               ElementsAre(AllOf(HasSubstr("nowhere/' is ignored"), HasSubstr("No such file"))));
+}
+
+constexpr const char* server_file = R"(
+# The server's
+[client]
+port = 3306
+group.name = not-this
+
+[mysqld]
+skip-name-resolve
+init_connect='SET NAMES utf8; SET a = "b'
+datadir=/var/lib/mysql   # its data
+basedir = /usr
+wsrep-cluster-name="ledger"  # dashes, and a comment
+loose-wsrep_node_name = db1
+hot_cache.key_buffer_size = 1M
+pc.weight = 2
+?includedir /no/such/folder
+[mysqld_safe]
+log-error=/var/log/mysql.err
+[MariaDB-10.11]
+wsrep_sst_method=rsync
+[somebodys-backup]
+node.name = x
+[hauberk]
+socket.ssl = no
+)";
+
+TEST_F(OptionFile, OfAServersFileWhatIsOurs) {
+  const std::string path = write("my.cnf", server_file);
+  EXPECT_THAT(pairs_of(path),
+              ElementsAre("datadir=/var/lib/mysql", "wsrep_cluster_name=ledger", "wsrep_node_name=db1",
+                          "hot_cache.key_buffer_size=1M", "pc.weight=2", "wsrep_sst_method=rsync",
+                          "socket.ssl=no", HasSubstr("the server does not start because of 'pc.weight")));
+  const auto read = options::read_option_file(path).value();
+  EXPECT_TRUE(read[3].is_shared) << "it may be the server's";
+  EXPECT_FALSE(read[6].is_shared);
+  EXPECT_EQ(read[6].line, 24U);
 }
 
 TEST_F(OptionFile, WhatIsWrongIsNamedWithItsFile) {

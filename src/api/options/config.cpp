@@ -141,7 +141,7 @@ class parser {
     const std::string& key = one.key;
     if (key == grammar::provider_options) return bad("option " + key + " cannot stand in itself");
     if (key.starts_with('!')) {
-      remarks_.set_note(key, "'" + key + "' is ignored: " + one.value);
+      remarks_.set_note(key, key.substr(1));
       return {};
     }
     if (one.is_shared && key == grammar::data_folder) return {};

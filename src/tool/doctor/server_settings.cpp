@@ -12,7 +12,6 @@
 
 #include "base/format.hpp"
 #include "mesh/address.hpp"
-#include "tool/my_cnf.hpp"
 #include "tool/server_file.hpp"
 #include "wsrep/server/configuration.hpp"
 

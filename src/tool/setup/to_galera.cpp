@@ -194,7 +194,7 @@ result<std::string> config_for_galera(const to_galera_request& what) {
   const auto read = read_options(path, {});
   if (!read) return read.error();
   if (read->inside().arbitrator) return for_arbitrator(path, *read);
-  if (!read->inside().is_server)
+  if (!read->inside().is_server || lines.empty())
     return error(errc::bad_option,
                  path + " is not the configuration of a MariaDB server or of its arbitrator");
   return for_server(what, *read, variables_in(lines));

@@ -238,15 +238,9 @@ TEST(Config, WhatGaleraHasNotIsAWarningWithTheNearestKey) {
   EXPECT_THAT(parsed(many).notes(), AllOf(SizeIs(17), Contains("59984 more unknown options, ignored")));
 }
 
-// What the files of a database server have beside the provider's options.
-TEST(Config, AServersFile) {
+// What a database server has beside the provider's options. option_file_test has whole files.
+TEST(Config, AServersVariables) {
   const config options = parsed(R"(
-[client]
-port=3306
-[mysqld]
-bind-address=0.0.0.0
-basedir=/usr
-skip-name-resolve
 wsrep_on=ON
 wsrep-cluster-name='ledger'
 wsrep_cluster_address="gcomm://10.0.0.1,10.0.0.2"

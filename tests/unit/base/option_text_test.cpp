@@ -71,49 +71,9 @@ TEST(OptionText, SemicolonsBeginCommentsInFiles) {
   EXPECT_THAT(of_file("a=1;b").front().second, HasSubstr("'b' has no value"));
 }
 
-constexpr const char* server_file = R"(
-# The server's
-[client]
-port = 3306
-group.name = not-this
-
-[mysqld]
-skip-name-resolve
-init_connect='SET NAMES utf8; SET a = "b'
-datadir=/var/lib/mysql   # its data
-basedir = /usr
-wsrep-cluster-name="ledger"  # dashes, and a comment
-loose-wsrep_node_name = db1
-hot_cache.key_buffer_size = 1M
-pc.weight = 2
-!includedir /etc/mysql/conf.d/
-[mysqld_safe]
-log-error=/var/log/mysql.err
-[MariaDB-10.11]
-wsrep_sst_method=rsync
-[somebodys-backup]
-node.name = x
-[hauberk]
-socket.ssl = no
-)";
-
-TEST(OptionText, OfAServersFileWhatIsOurs) {
-  const pairs ours = {{"datadir", "/var/lib/mysql"},
-                      {"wsrep_cluster_name", "ledger"},
-                      {"wsrep_node_name", "db1"},
-                      {"hot_cache.key_buffer_size", "1M"},
-                      {"pc.weight", "2"},
-                      {"included", "/etc/mysql/conf.d/"},
-                      {"wsrep_sst_method", "rsync"},
-                      {"socket.ssl", "no"}};
-  EXPECT_EQ(of_file(server_file), ours);
-  pairs in_string = ours;
-  in_string[5] = {"!includedir /etc/mysql/conf.d/", "only an option file can include others"};
-  EXPECT_EQ(of_string(server_file), in_string);
-  const auto read = parse(server_file).value();
-  EXPECT_TRUE(read[3].is_shared) << "it may be the server's";
-  EXPECT_FALSE(read.back().is_shared);
-  EXPECT_EQ(read.back().line, 24U);
+TEST(OptionText, OnlyAFileIncludesOthers) {
+  EXPECT_EQ(of_file("!includedir conf.d\na=1"), (pairs{{"included", "conf.d"}, {"a", "1"}}));
+  EXPECT_THAT(of_string("!includedir conf.d").front().first, HasSubstr("only an option file can include"));
 }
 
 TEST(OptionText, SectionsOfOurOwnAreHeadings) {
