@@ -40,7 +40,7 @@ pkg_check_modules(HAUBERK_LZ4 REQUIRED IMPORTED_TARGET liblz4)
 pkg_check_modules(HAUBERK_ZSTD REQUIRED IMPORTED_TARGET libzstd)
 pkg_check_modules(HAUBERK_ISAL REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(HAUBERK_FMT REQUIRED fmt>=9)  # only its headers: src/base/format.cpp compiles them
-include_directories(SYSTEM ${HAUBERK_FMT_INCLUDE_DIRS} ${HAUBERK_UTFCPP})
+include_directories(SYSTEM ${Boost_INCLUDE_DIRS} ${HAUBERK_FMT_INCLUDE_DIRS} ${HAUBERK_UTFCPP})
 
 # Floor by floor, lowest first. `LIBS` are the only foreign libraries that a room may include.
 hauberk_room(base FACE error.hpp export.hpp log.hpp result.hpp types.hpp)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/endian/conversion.hpp>
 #include <condition_variable>
 #include <cstdint>
 #include <cstring>
@@ -29,7 +30,7 @@ void write_head(std::span<std::byte> into, kind what, std::uint64_t offset) {
   std::memcpy(into.data(), mark.data(), mark.size());
   std::memset(into.data() + kind_at, 0, head_bytes - kind_at);
   into[kind_at] = static_cast<std::byte>(what);
-  for (std::size_t i = 0; i < 8; ++i) into[offset_at + i] = static_cast<std::byte>(offset >> (8 * i));
+  boost::endian::store_little_u64(reinterpret_cast<unsigned char*>(&into[offset_at]), offset);
 }
 
 // The host may want an end meanwhile.
@@ -194,9 +195,8 @@ std::vector<std::byte> with_head(std::span<const std::byte> payload) {
 unwrapped unwrap(std::span<const std::byte> payload) noexcept {
   if (!needs_head(payload) || payload.size() < head_bytes) return {payload, {}};
   const std::span<const std::byte> bytes = payload.subspan(head_bytes);
-  std::uint64_t offset = 0;
-  for (std::size_t i = 0; i < 8; ++i)
-    offset |= std::to_integer<std::uint64_t>(payload[offset_at + i]) << (8 * i);
+  const std::uint64_t offset =
+      boost::endian::load_little_u64(reinterpret_cast<const unsigned char*>(&payload[offset_at]));
   switch (static_cast<kind>(payload[kind_at])) {
     case kind::whole:
       return {bytes, {}};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <bit>
+#include <boost/endian/conversion.hpp>
 #include <cstring>
 
 #include "wire/checksum.hpp"
@@ -22,14 +23,15 @@ class fields {
  public:
   explicit fields(std::span<std::byte> in) : rest_(in) {}
   void put(std::uint64_t value, std::size_t bytes = 8) {
-    for (std::size_t i = 0; i < bytes; ++i, value >>= 8U) rest_[i] = static_cast<std::byte>(value);
+    boost::endian::native_to_little_inplace(value);
+    std::memcpy(rest_.data(), &value, bytes);
     rest_ = rest_.subspan(bytes);
   }
   std::uint64_t take(std::size_t bytes = 8) {
     std::uint64_t value = 0;
-    for (std::size_t i = bytes; i-- > 0;) value = value << 8U | std::to_integer<std::uint64_t>(rest_[i]);
+    std::memcpy(&value, rest_.data(), bytes);
     rest_ = rest_.subspan(bytes);
-    return value;
+    return boost::endian::little_to_native(value);
   }
 
  private:

@@ -1,7 +1,7 @@
 // Numbers in commands and snapshots: eight bytes, the lowest first.
 #pragma once
 
-#include <array>
+#include <boost/endian/conversion.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -16,9 +16,8 @@ namespace hauberk::machine {
 inline constexpr std::size_t number_bytes = 8;
 
 inline void append_number(std::string& to, std::uint64_t number) {
-  std::array<char, number_bytes> bytes{};
-  for (std::size_t i = 0; i < number_bytes; ++i) bytes[i] = static_cast<char>(number >> (8 * i));
-  to.append(bytes.data(), bytes.size());
+  boost::endian::native_to_little_inplace(number);
+  to.append(reinterpret_cast<const char*>(&number), number_bytes);
 }
 
 /// Removes them from the beginning of `from`. Throws if it has fewer.
@@ -30,11 +29,8 @@ inline std::string_view take_bytes(std::string_view& from, std::uint64_t count) 
 }
 
 inline std::uint64_t take_number(std::string_view& from) {
-  const std::string_view bytes = take_bytes(from, number_bytes);
-  std::uint64_t number = 0;
-  for (std::size_t i = 0; i < number_bytes; ++i)
-    number |= std::uint64_t{static_cast<unsigned char>(bytes[i])} << (8 * i);
-  return number;
+  return boost::endian::load_little_u64(
+      reinterpret_cast<const unsigned char*>(take_bytes(from, number_bytes).data()));
 }
 
 inline void append_text(std::string& to, std::string_view text) {

@@ -4,6 +4,7 @@
 #include <openssl/rand.h>
 
 #include <algorithm>
+#include <boost/endian/conversion.hpp>
 #include <optional>
 #include <string_view>
 
@@ -78,7 +79,7 @@ class sealer::direction {
   bool use(std::uint64_t key_id) {
     key_id_.reset();
     std::array<std::byte, 9> info{};
-    for (std::size_t i = 0; i < 8; ++i) info[i] = static_cast<std::byte>(key_id >> (8 * i));
+    boost::endian::store_little_u64(octets(info.data()), key_id);
     info.back() = std::byte{1};
     const auto derived = hmac_of(key_.bytes, info);
     if (!derived || context_ == nullptr ||

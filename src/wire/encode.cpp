@@ -1,5 +1,6 @@
 // Structs to frames. Protobuf writes the head; the tag and length of the payload are appended by hand, and
 // the payload follows by reference: together byte for byte what protobuf itself would have written.
+#include <boost/endian/conversion.hpp>
 #include <cstring>
 #include <utility>
 
@@ -409,7 +410,7 @@ void put_checksum(std::span<std::byte> head, const std::vector<base::buffer>& pa
   std::uint32_t sum = crc32c(head.subspan(checksum_bytes));
   for (const base::buffer& piece : payload) sum = crc32c(piece.bytes(), sum);
   head[0] = checksum_tag;
-  for (std::size_t i = 1; i < checksum_bytes; ++i, sum >>= 8U) head[i] = static_cast<std::byte>(sum);
+  boost::endian::store_little_u32(reinterpret_cast<unsigned char*>(&head[1]), sum);
 }
 
 /// The head in front of a payload of `made.bytes`, which becomes the size of it all.

@@ -1,5 +1,6 @@
 // The receive side of the frame: cuts the stream in place. See codec.hpp.
 #include <algorithm>
+#include <boost/endian/conversion.hpp>
 #include <cstring>
 #include <utility>
 
@@ -82,9 +83,7 @@ result<std::optional<base::buffer>> reader::next() {
   if (wanted_ == 0) {
     if (begun[0] == checksum_tag && !checksum_) {
       if (begun.size() < checksum_bytes) return std::optional<base::buffer>();
-      checksum_ = 0;
-      for (std::size_t i = 1; i < checksum_bytes; ++i)
-        *checksum_ |= std::to_integer<std::uint32_t>(begun[i]) << 8U * (i - 1);
+      checksum_ = boost::endian::load_little_u32(reinterpret_cast<const unsigned char*>(&begun[1]));
       begin_ += checksum_bytes;
       return next();
     }

@@ -190,6 +190,7 @@ class checker {
       if (folder == "proto" && !here.has_proto)
         add(line, "generated protobuf headers stay in the room marked PROTO: \"" + header + "\"");
     }
+    if (header.starts_with("boost/endian/")) return;  // arithmetic only
     for (const auto& library : foreign_headers)
       if (header.starts_with(library.begin) && !here.libs.contains(std::string(library.target)))
         add(line, "this room does not list " + std::string(library.target) + ": \"" + header + "\"");
@@ -200,7 +201,6 @@ class checker {
                                        path_.starts_with("src/inspection/");
     if (is_about_certificates && std::regex_match(header, files)) return;  // PEM files, validity times
     if (path_ == "src/base/pages.cpp" && header == "sys/mman.h") return;   // larger pages of memory, no files
-    if (path_ == "src/wire/checksum.cpp" && header == "sys/auxv.h") return;  // what the processor can do
     if (!here.above_water && std::regex_search(header, system))
       add(line, "below the waterline there is no I/O, clock or thread: <" + header + ">");
   }

@@ -47,6 +47,7 @@ TEST(includes, downward_ones_pass) {
   EXPECT_EQ(said("src/replica/a.cpp", "#include \"replica/view.hpp\""), "");
   EXPECT_EQ(said("src/wire/a.cpp", "#include \"proto/frame.pb.h\""), "");
   EXPECT_EQ(said("src/tls/a.cpp", "#include <openssl/ssl.h>"), "");
+  EXPECT_EQ(said("src/wire/a.cpp", "#include <boost/endian/conversion.hpp>"), "");
   EXPECT_EQ(said("src/net/a.cpp", "#include <boost/asio.hpp>\n#include <mutex>"), "");
 }
 

@@ -1,6 +1,7 @@
 #include "engine/history_file/file_cipher.hpp"
 
 #include <algorithm>
+#include <boost/endian/conversion.hpp>
 
 #include "wire/checksum.hpp"
 
@@ -11,8 +12,7 @@ constexpr std::size_t sealed_key_bytes = sizeof(key_slot::bytes) - 4;
 
 void add_checksum(key_slot& slot) {
   const std::uint32_t sum = wire::crc32c(std::span(slot.bytes).first(sealed_key_bytes));
-  for (std::size_t i = 0; i < 4; ++i)
-    slot.bytes[sealed_key_bytes + i] = static_cast<std::byte>(sum >> (8 * i));
+  boost::endian::store_little_u32(reinterpret_cast<unsigned char*>(&slot.bytes[sealed_key_bytes]), sum);
 }
 
 }  // namespace

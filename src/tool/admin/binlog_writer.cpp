@@ -3,6 +3,7 @@
 #include "tool/admin/binlog_writer.hpp"
 
 #include <array>
+#include <boost/endian/conversion.hpp>
 #include <string_view>
 #include <utility>
 
@@ -16,9 +17,8 @@ constexpr std::size_t head_bytes = 19, type_at = 4;
 constexpr std::uint8_t query_event = 2, format_event = 15, xid_event = 16, event_types = 171;
 
 std::string number(std::uint64_t value, std::size_t bytes) {
-  std::string made;
-  for (std::size_t i = 0; i < bytes; ++i, value >>= 8U) made += static_cast<char>(value & 0xFFU);
-  return made;
+  boost::endian::native_to_little_inplace(value);
+  return std::string(reinterpret_cast<const char*>(&value), sizeof value).substr(0, bytes);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 
 #include <array>
 #include <atomic>
+#include <boost/endian/conversion.hpp>
 #include <cerrno>
 #include <cstring>
 #include <memory>
@@ -82,12 +83,9 @@ std::string words_of(const feed::balance& what, bool has_unread) {
 class message_digest {
  public:
   void add(const message& what) {
-    std::array<std::byte, 16> head{};
-    for (std::size_t i = 0; i < 8; ++i) {
-      head[i] = static_cast<std::byte>(what.position >> (56 - 8 * i));
-      head[8 + i] = static_cast<std::byte>(what.payload.size() >> (56 - 8 * i));
-    }
-    sum_.add(head);
+    using boost::endian::native_to_big;
+    const std::array head{native_to_big(what.position), native_to_big(std::uint64_t{what.payload.size()})};
+    sum_.add(std::as_bytes(std::span(head)));
     sum_.add(what.payload);
     position_ = what.position;
   }

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/endian/conversion.hpp>
 #include <cerrno>
 #include <charconv>
 #include <cstdlib>
@@ -31,12 +32,10 @@ constexpr std::size_t frame_bytes_max = 256U << 10U;
 constexpr std::size_t connections_max = 256;
 
 void put(std::uint32_t value, std::byte* to) {
-  for (int i = 0; i < 4; ++i) to[i] = static_cast<std::byte>(value >> (8 * i));
+  boost::endian::store_little_u32(reinterpret_cast<unsigned char*>(to), value);
 }
 std::uint32_t take(const std::byte* from) {
-  std::uint32_t value = 0;
-  for (int i = 0; i < 4; ++i) value |= static_cast<std::uint32_t>(from[i]) << (8 * i);
-  return value;
+  return boost::endian::load_little_u32(reinterpret_cast<const unsigned char*>(from));
 }
 
 /// All of it, however long nothing moves; an error once the stream has ended.
