@@ -33,12 +33,6 @@ result<void> replace_by_copy(const std::string& from, const std::string& to, mod
   return made;
 }
 
-result<void> replace_by_text(std::string_view text, const std::string& to, mode_t mode) {
-  return replace_file(to, text, mode);
-}
-
-result<void> rename_file(const std::string& from, const std::string& to) { return move_file(from, to); }
-
 bool is_draft(std::string_view file_name) {
   const std::size_t at = file_name.rfind(draft_mark);
   if (at == std::string_view::npos) return false;

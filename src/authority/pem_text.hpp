@@ -1,4 +1,4 @@
-// The PEM files of an authority as whole files, for who knows nothing of OpenSSL: joined, copied, renamed.
+// The PEM files of an authority as whole files, for who knows nothing of OpenSSL: joined, copied, compared.
 // Each is written so that a crash leaves the old file or the new one, never a part of either.
 #pragma once
 
@@ -21,10 +21,6 @@ result<void> copy_file(const std::string& from, const std::string& to, mode_t mo
 
 /// The same, whatever was there.
 result<void> replace_by_copy(const std::string& from, const std::string& to, mode_t mode);
-result<void> replace_by_text(std::string_view text, const std::string& to, mode_t mode);
-
-/// `to` is replaced. Errors: bad_file.
-result<void> rename_file(const std::string& from, const std::string& to);
 
 /// Whether a file of this name is one that was being written when its writer was killed.
 [[nodiscard]] bool is_draft(std::string_view file_name);

@@ -23,6 +23,7 @@
 #include "machine/encoding.hpp"
 #include "machine/sessions.hpp"
 #include "tls/files/folder.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::machine {
 namespace {
@@ -278,12 +279,7 @@ void snapshot_file::append(std::span<const char> bytes) {
 }
 
 void snapshot_file::append_stored(std::span<const char> bytes) {
-  while (!bytes.empty()) {
-    const ssize_t count = ::write(file_, bytes.data(), bytes.size());
-    if (count < 0 && errno == EINTR) continue;
-    check_call(count > 0, "cannot write", draft_.empty() ? path_ : draft_);
-    bytes = bytes.subspan(static_cast<std::size_t>(count));
-  }
+  check_call(tls::write_all(file_, std::as_bytes(bytes)), "cannot write", draft_.empty() ? path_ : draft_);
 }
 
 void snapshot_file::replace() {
@@ -295,14 +291,8 @@ void snapshot_file::replace() {
 }
 
 void snapshot_file::read_stored(std::uint64_t offset, std::span<char> into) const {
-  for (std::size_t filled = 0; filled < into.size();) {
-    const ssize_t count =
-        ::pread(file_, into.data() + filled, into.size() - filled, static_cast<off_t>(offset + filled));
-    if (count < 0 && errno == EINTR) continue;
-    if (count == 0) errno = ENODATA;
-    check_call(count > 0, "cannot read", path_);
-    filled += static_cast<std::size_t>(count);
-  }
+  const auto count = tls::read_all(file_, std::as_writable_bytes(into), static_cast<off_t>(offset));
+  check_call(count == into.size(), "cannot read", path_);
 }
 
 const std::string& snapshot_file::clear_block(std::uint64_t number) const {

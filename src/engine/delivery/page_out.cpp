@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/pages.hpp"
-#include "engine/write_all.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::engine {
 namespace {
@@ -33,7 +33,7 @@ void page_out(const settings& how, const base::buffer& stretches, std::uint64_t 
   if (file < 0) return;
   ::unlink(path.c_str());
   // A write can fail long after it was accepted, and the file is about to be the only copy.
-  if (has_room(file, total) && write_all(file, stretches.bytes(), 0) && ::fdatasync(file) == 0)
+  if (has_room(file, total) && tls::write_all(file, stretches.bytes(), 0) && ::fdatasync(file) == 0)
     base::pages::replace_by_file(stretches.bytes(), file);
   ::close(file);
 }

@@ -11,7 +11,7 @@
 #include <cstring>
 
 #include "engine/history_file/history_disk.hpp"
-#include "engine/write_all.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::engine {
 
@@ -76,21 +76,14 @@ result<void> spool_file::check_room(std::uint64_t used, std::uint64_t more) cons
 result<void> spool_file::write(std::span<const std::span<const std::byte>> pieces) const {
   std::uint64_t at = end_;
   for (const std::span<const std::byte> piece : pieces) {
-    if (!write_all(file_, piece, static_cast<off_t>(at))) return failure("write");
+    if (!tls::write_all(file_, piece, static_cast<off_t>(at))) return failure("write");
     at += piece.size();
   }
   return {};
 }
 
 result<void> spool_file::read(std::uint64_t at, std::span<std::byte> into) {
-  while (!into.empty()) {
-    const ssize_t count = ::pread(file_, into.data(), into.size(), static_cast<off_t>(at));
-    if (count < 0 && errno == EINTR) continue;
-    if (count == 0) errno = EIO;
-    if (count <= 0) return failure("read");
-    into = into.subspan(static_cast<std::size_t>(count));
-    at += static_cast<std::uint64_t>(count);
-  }
+  if (tls::read_all(file_, into, static_cast<off_t>(at)) != into.size()) return failure("read");
   return {};
 }
 

@@ -22,8 +22,9 @@
 #include <vector>
 
 #include "base/assert.hpp"
-#include "engine/write_all.hpp"
 #include "history/ring.hpp"
+#include "tls/files/folder.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::engine {
 namespace {
@@ -212,7 +213,7 @@ void history_disk::wipe() {
   const std::vector<std::byte> zeros(1U << 20U);
   for (off_t at = 0; at < about.st_size; at += std::ssize(zeros)) {
     const auto count = static_cast<std::size_t>(std::min<off_t>(std::ssize(zeros), about.st_size - at));
-    if (!write_all(file_, std::span(zeros).first(count), at)) break;
+    if (!tls::write_all(file_, std::span(zeros).first(count), at)) break;
   }
   (void)::fdatasync(file_);
 }
@@ -261,16 +262,12 @@ result<void> history_disk::allow_tail(bool is_allowed) {
 }
 
 result<void> history_disk::write_synced(std::uint64_t at, std::span<const std::byte> bytes) {
-  return write_all(file_, bytes, static_cast<off_t>(at)) ? sync() : trouble("write");
+  return tls::write_all(file_, bytes, static_cast<off_t>(at)) ? sync() : trouble("write");
 }
 
 result<void> history_disk::sync_folder() const {
-  const std::filesystem::path name = std::filesystem::path(path_).parent_path() / ".";
-  const int folder = ::open(name.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  result<void> done;
-  if (folder < 0 || (::fsync(folder) != 0 && errno != EINVAL)) done = trouble("sync the folder of");
-  if (folder >= 0) ::close(folder);
-  return done;
+  if (tls::sync_folder_of(path_) || errno == EINVAL) return {};
+  return trouble("sync the folder of");
 }
 
 std::uint64_t history_disk::seed() {
@@ -302,16 +299,9 @@ void history_disk::forget_cached(std::uint64_t at, std::uint64_t bytes) {
 }
 
 result<void> history_disk::read(std::uint64_t at, std::span<std::byte> into) {
-  at += first_page_bytes;
-  while (!into.empty()) {
-    const ssize_t got = ::pread(file_, into.data(), into.size(), static_cast<off_t>(at));
-    if (got < 0 && errno == EINTR) continue;
-    if (got < 0) return trouble("read");
-    if (got == 0) break;
-    into = into.subspan(static_cast<std::size_t>(got));
-    at += static_cast<std::uint64_t>(got);
-  }
-  std::ranges::fill(into, std::byte{0});
+  const auto count = tls::read_all(file_, into, static_cast<off_t>(at + first_page_bytes));
+  if (!count) return trouble("read");
+  std::ranges::fill(into.subspan(*count), std::byte{0});
   return {};
 }
 

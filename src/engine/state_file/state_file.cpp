@@ -13,8 +13,8 @@
 
 #include "base/assert.hpp"
 #include "engine/state_file/state_text.hpp"
-#include "engine/write_all.hpp"
 #include "tls/files/folder.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::engine {
 namespace {
@@ -138,7 +138,7 @@ result<void> state_file::load(bool is_new, const base::logger& log) {
                      log);
   }
   // Written, not only sized: a sparse page would need the disk later, when it may be full.
-  if (is_cut && (!write_all(file_, std::as_bytes(std::span(pages)), 0) || ::fsync(file_) != 0))
+  if (is_cut && (!tls::write_all(file_, std::as_bytes(std::span(pages)), 0) || ::fsync(file_) != 0))
     return trouble(path_, "write", "free some space on its disk");
   // The process that wrote it may have ended before its sync.
   if (::fdatasync(file_) != 0) return trouble(path_, "sync", "check its disk");
@@ -188,7 +188,7 @@ result<void> state_file::set_aside(const std::string& why, const base::logger& l
 
 result<void> state_file::clear() {
   const std::string pages(2 * slot_bytes, '\0');
-  if (write_all(file_, std::as_bytes(std::span(pages)), 0) && ::fsync(file_) == 0) {
+  if (tls::write_all(file_, std::as_bytes(std::span(pages)), 0) && ::fsync(file_) == 0) {
     (void)tls::sync_folder_of(path_);
     return {};
   }
@@ -201,7 +201,7 @@ result<void> state_file::save(const saved_state& what) {
   page.resize((page.size() / page_bytes + 1) * page_bytes, '\0');
   HAUBERK_ASSERT(page.size() <= slot_bytes, "two views fit in a slot");
   const off_t at = static_cast<off_t>((newest_ + 1) % 2 * slot_bytes);
-  if (!write_all(file_, std::as_bytes(std::span(page)), at) || ::fdatasync(file_) != 0)
+  if (!tls::write_all(file_, std::as_bytes(std::span(page)), at) || ::fdatasync(file_) != 0)
     return trouble(path_, "write", "check that its disk has room, works and is not read-only");
   ++newest_;
   return {};

@@ -11,6 +11,7 @@
 #include <system_error>
 
 #include "base/format.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::tls {
 namespace {
@@ -35,15 +36,9 @@ std::optional<error> read_from(int file, file_text& into) {
   into.mode = about.st_mode;
   std::string& text = into.is.text;
   text.resize(static_cast<std::size_t>(about.st_size));
-  std::size_t done = 0;
-  while (done < text.size()) {
-    const ssize_t count = ::read(file, text.data() + done, text.size() - done);
-    if (count < 0 && errno == EINTR) continue;
-    if (count < 0) return failed("read", errno);
-    if (count == 0) break;
-    done += static_cast<std::size_t>(count);
-  }
-  text.resize(done);
+  const auto count = read_all(file, std::as_writable_bytes(std::span(text)), 0);
+  if (!count) return failed("read", errno);
+  text.resize(*count);
   return std::nullopt;
 }
 

@@ -13,19 +13,10 @@
 #include <system_error>
 
 #include "tls/files/folder.hpp"
+#include "tls/files/whole_io.hpp"
 
 namespace hauberk::tls {
 namespace {
-
-bool write_all(int file, std::string_view text) {
-  while (!text.empty()) {
-    const ssize_t count = ::write(file, text.data(), text.size());
-    if (count < 0 && errno == EINTR) continue;
-    if (count <= 0) return false;
-    text.remove_prefix(static_cast<std::size_t>(count));
-  }
-  return true;
-}
 
 /// The name under which a file is written before it is whole.
 std::string draft_of(const std::string& path) {
@@ -38,7 +29,8 @@ result<void> write_draft(const std::string& path, std::string_view text, mode_t 
   const int file = ::open(draft.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
   if (file < 0) return file_failed(path, "create the file");
   // The umask may only take rights away, and a key must be ours alone whatever it says.
-  const bool good = ::fchmod(file, mode) == 0 && write_all(file, text) && ::fsync(file) == 0;
+  const bool good =
+      ::fchmod(file, mode) == 0 && write_all(file, std::as_bytes(std::span(text))) && ::fsync(file) == 0;
   const int reason = errno;
   ::close(file);
   if (good) return {};

@@ -7,6 +7,7 @@
 #include "authority/pem_text.hpp"
 #include "base/format.hpp"
 #include "tls/files/file_text.hpp"
+#include "tls/files/pem_file.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
 #include "tool/exit_codes.hpp"
@@ -238,12 +239,12 @@ result<void> switch_authority(const ca_folder& folder) {
   if (auto good = tls::copy_file(ca.pair.cert, old.pair.cert, 0644); !good) return good;
   if (auto good = tls::copy_file(ca.pair.key, old.pair.key, 0600); !good) return good;
   if (exists(ca.ledger) && !exists(old.ledger)) {
-    if (auto good = tls::rename_file(ca.ledger, old.ledger); !good) return good;
+    if (auto good = tls::move_file(ca.ledger, old.ledger); !good) return good;
   }
   for (const auto& [from, to] : {std::pair{next.ledger, ca.ledger}, std::pair{next.pair.key, ca.pair.key},
                                  std::pair{next.pair.cert, ca.pair.cert}}) {
     if (!exists(from)) continue;
-    if (auto good = tls::rename_file(from, to); !good) return good;
+    if (auto good = tls::move_file(from, to); !good) return good;
   }
   std::cout << "the new authority signs from now on: " << ca.pair.cert << "; the former one is "
             << old.pair.cert << ". Next: hauberk certs renew --all --dir " << tls::shell_word(folder.path())

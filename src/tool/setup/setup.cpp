@@ -12,6 +12,7 @@
 #include "authority/pem_text.hpp"
 #include "base/format.hpp"
 #include "tls/files/file_text.hpp"
+#include "tls/files/pem_file.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
@@ -68,11 +69,11 @@ std::set<std::string> read_members(const ca_folder& authority) {
 result<void> note_members(const ca_folder& authority, const std::vector<server>& all) {
   std::set<std::string> names = read_members(authority);
   for (const server& one : all) names.insert(one.name);
-  return tls::replace_by_text(base::join(names, "\n") + "\n", authority.file(members_file), 0644);
+  return tls::replace_file(authority.file(members_file), base::join(names, "\n") + "\n", 0644);
 }
 
 result<void> keep_note(const std::string& file, bool is_so, const std::string& text) {
-  if (is_so) return tls::replace_by_text(text, file, 0644);
+  if (is_so) return tls::replace_file(file, text, 0644);
   std::error_code failure;
   std::filesystem::remove(file, failure);
   if (!failure) return {};
@@ -163,8 +164,8 @@ result<void> write_folder(const std::filesystem::path& into, const ca_folder& au
   if (good) good = tls::replace_by_copy(authority.anchors(), into / "ca.pem", 0644);
   if (good) good = tls::replace_by_copy(files.cert, into / (one.name + ".pem"), 0644);
   if (good) good = tls::replace_by_copy(files.key, into / (one.name + "-key.pem"), 0600);
-  if (good) good = tls::replace_by_text(config_for(one, all, chosen), into / config_name_for(one), 0644);
-  if (good) good = tls::replace_by_text(installer_for(one, all, chosen), into / "install.sh", 0755);
+  if (good) good = tls::replace_file(into / config_name_for(one), config_for(one, all, chosen), 0644);
+  if (good) good = tls::replace_file(into / "install.sh", installer_for(one, all, chosen), 0755);
   return good;
 }
 
