@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/format.hpp"
+#include "base/prometheus.hpp"
 #include "machine/colleagues.hpp"
 #include "machine/snapshots.hpp"
 
@@ -16,10 +16,10 @@ namespace hauberk::machine {
 inline void add_metrics(std::string& page, const snapshots::account& written, const colleagues& others) {
   const std::size_t begin = page.find('{', page.find("\nhauberk_primary{"));
   if (begin == std::string::npos) return;
-  const std::string labels = page.substr(begin, page.rfind(' ', page.find('\n', begin)) - begin);
+  const std::string labels =
+      ',' + page.substr(begin + 1, page.rfind('}', page.find('\n', begin)) - begin - 1);
   const auto add = [&](std::string_view name, std::string_view help, auto value) {
-    page += fmt::format("# HELP {0} {1}\n# TYPE {0} {2}\n{0}{3} {4}\n", name, help,
-                        name.ends_with("_total") ? "counter" : "gauge", labels, value);
+    page += base::prometheus::heading(name, help) + base::prometheus::sample(name, labels, value);
   };
   if (written.at) {
     add("hauberk_service_snapshot_age_seconds", "The age of the newest snapshot or backup.",

@@ -1,28 +1,16 @@
-// Metrics as a Prometheus server reads them: text exposition format 0.0.4, `# HELP`, `# TYPE`, samples.
+// A node's metrics for Prometheus.
 #include <array>
 #include <charconv>
 #include <string_view>
 #include <utility>
 
 #include "api/metrics/metrics.hpp"
-#include "base/format.hpp"
-#include "base/utf8.hpp"
+#include "base/prometheus.hpp"
 
 namespace hauberk {
 namespace {
 
-std::string escaped(std::string_view text) {
-  std::string made;
-  for (const char c : base::as_utf8(text)) {
-    if (c == '\n') {
-      made += "\\n";
-      continue;
-    }
-    if (c == '"' || c == '\\') made += '\\';
-    made += c;
-  }
-  return made;
-}
+using base::prometheus::label;
 
 std::string digits(double value) {
   std::array<char, 32> text{};
@@ -34,8 +22,7 @@ class page {
  public:
   /// `common` has what concerns more than one row: the labels, the reasons and the state of the history file.
   explicit page(const metrics& common)
-      : common_(common),
-        labels_(fmt::format(R"(group="{}",node="{}")", escaped(common.group), escaped(common.node))) {}
+      : common_(common), labels_(label("group", common.group) + label("node", common.node)) {}
 
   void add(const metric_row& row, const metric_value& value) {
     if (row.needs_history_file && common_.history_file_start == 0) return;
@@ -45,8 +32,7 @@ class page {
     begin(row);
     if (row.type == metric_type::refusal_counter) {
       for (const refusal_reason& reason : refusal_reasons())
-        sample(row.name, fmt::format(R"(,reason="{}")", reason.label),
-               std::to_string(common_.refused.*reason.cxx));
+        sample(row.name, label("reason", reason.label), std::to_string(common_.refused.*reason.cxx));
     } else if (row.type == metric_type::date) {
       sample(row.name, "", std::to_string(static_cast<std::int64_t>(number)));
     } else {
@@ -64,16 +50,16 @@ class page {
     for (std::size_t i = 0; i < times.counts.size(); ++i) {
       so_far += times.counts[i];
       const std::string bound = i < histogram::bounds_count ? digits(histogram::bound(i)) : "+Inf";
-      sample(name + "_bucket", fmt::format(R"(,le="{}")", bound), std::to_string(so_far));
+      sample(name + "_bucket", label("le", bound), std::to_string(so_far));
     }
     sample(name + "_sum", "", digits(seconds_of(times.sum_ns)));
     sample(name + "_count", "", std::to_string(so_far));
   }
   void begin(const metric_row& row) {
-    text_ += fmt::format("# HELP {0} {1}\n# TYPE {0} {2}\n", row.name, row.help, prometheus_type(row.type));
+    text_ += base::prometheus::heading(row.name, row.help, prometheus_type(row.type));
   }
-  void sample(std::string_view name, std::string_view more_labels, std::string_view value) {
-    text_ += fmt::format("{}{{{}{}}} {}\n", name, labels_, more_labels, value);
+  void sample(std::string_view name, const std::string& more_labels, std::string_view value) {
+    text_ += base::prometheus::sample(name, labels_ + more_labels, value);
   }
 
   const metrics& common_;

@@ -2,13 +2,13 @@
 
 #include <functional>
 
-#include "base/format.hpp"
-#include "base/utf8.hpp"
+#include "base/prometheus.hpp"
 #include "hauberk/metrics.hpp"
 
 namespace hauberk::tool::monitor {
 namespace {
 
+using base::prometheus::label;
 using metric_value = std::optional<double>;
 
 template <typename Number>
@@ -16,20 +16,9 @@ metric_value known_if(bool is_known, Number number) {
   return is_known ? metric_value(static_cast<double>(number)) : std::nullopt;
 }
 
-/// `,name="value"`
-std::string label(const char* name, const std::string& value) {
-  std::string text = fmt::format(",{}=\"", name);
-  for (const char c : base::as_utf8(value)) {
-    if (c == '"' || c == '\\' || c == '\n') text += '\\';
-    text += c == '\n' ? 'n' : c;
-  }
-  return text + '"';
-}
-
 class exposition {
  public:
-  explicit exposition(const snapshot& from)
-      : from_(from), group_(label("group", from.expected.group).substr(1)) {}
+  explicit exposition(const snapshot& from) : from_(from), group_(label("group", from.expected.group)) {}
 
   std::string write() {
     write_group();
@@ -41,13 +30,12 @@ class exposition {
   }
 
  private:
-  void begin(std::string_view name, const char* help, const char* type = nullptr) {
+  void begin(std::string_view name, const char* help, const char* type = "") {
     name_ = name;
-    if (type == nullptr) type = name.ends_with("_total") ? "counter" : "gauge";
-    text_ += fmt::format("# HELP {0} {1}\n# TYPE {0} {2}\n", name, help, type);
+    text_ += base::prometheus::heading(name, help, type);
   }
   void add(const std::string& labels, metric_value value, const char* suffix = "") {
-    if (value) text_ += fmt::format("{}{}{{{}{}}} {}\n", name_, suffix, group_, labels, *value);
+    if (value) text_ += base::prometheus::sample(std::string(name_) + suffix, group_ + labels, *value);
   }
   void of_group(const char* name, const char* help, metric_value value) {
     begin(name, help);
