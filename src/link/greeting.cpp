@@ -30,7 +30,7 @@ fields fields_of(std::string_view policy) {
 
 std::string value_of(const fields& from, std::string_view key) {
   const auto found = from.find(key);
-  if (found == from.end()) return key == "pc.durable" ? "no" : "not set";  // older versions lack that line
+  if (found == from.end()) return key == "pc.durable" ? "no" : "not set";  // a policy leaves out "no"
   return found->second.empty() ? "empty" : printable(found->second, value_bytes_max);
 }
 

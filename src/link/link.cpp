@@ -132,7 +132,7 @@ void link::machine::mark_bulk() {
 
 void link::machine::fill_output() {
   // Beats cannot overtake what is encrypted, and the line to another segment may be thin.
-  const bool is_far = peer && peer->segment && peer->segment != how.mine.segment;
+  const bool is_far = peer && peer->segment != how.mine.segment;
   const std::size_t output_bytes = is_far ? std::min(how.output_bytes, 2 * record_bytes) : how.output_bytes;
   while (pipe.output_size() < output_bytes) {
     const auto run = queue.front();

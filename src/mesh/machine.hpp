@@ -21,11 +21,11 @@ struct link_state {
   bool was_used = false;  ///< announced to the replica, now or before: never again
   time_point since{};
   time_point close_at = base::never;
-  std::uint64_t material = 0;             ///< number of the certificates it was made with
-  std::string policy;                     ///< digest of the one it was made by
-  bool is_worn = false;                   ///< its keys have been used enough
-  bool is_successor = false;              ///< it took the place of a settled one
-  std::optional<std::uint8_t> segment{};  ///< of the peer
+  std::uint64_t material = 0;  ///< number of the certificates it was made with
+  std::string policy;          ///< digest of the one it was made by
+  bool is_worn = false;        ///< its keys have been used enough
+  bool is_successor = false;   ///< it took the place of a settled one
+  std::uint8_t segment = 0;    ///< of the peer
 };
 
 struct process_state {

@@ -338,9 +338,9 @@ bool mesh::is_linked_by(const uuid& process, const std::string& policy) const {
   return used && machine_->links.at(*used).policy == policy;
 }
 
-std::optional<std::uint8_t> mesh::segment_of(const uuid& process) const {
+std::uint8_t mesh::segment_of(const uuid& process) const {
   const auto used = connection_of(process);
-  return used ? machine_->links.at(*used).segment : std::nullopt;
+  return used ? machine_->links.at(*used).segment : 0;
 }
 
 std::string mesh::address_of(const uuid& process) const {

@@ -151,8 +151,8 @@ class mesh {
   [[nodiscard]] bool is_linked_by(const uuid& process, const std::string& policy) const;
   /// Where `process` listens, as far as it told; may be empty.
   [[nodiscard]] std::string address_of(const uuid& process) const;
-  /// The segment in the hello of `process`; nothing without a link, or for an older version.
-  [[nodiscard]] std::optional<std::uint8_t> segment_of(const uuid& process) const;
+  /// The segment in the hello of `process`; 0 without a link.
+  [[nodiscard]] std::uint8_t segment_of(const uuid& process) const;
   /// Why the last dial to `process` failed, or why its last link ended, for people; may be empty.
   [[nodiscard]] std::string trouble_with(const uuid& process) const;
   /// Why each address could not be linked, in lines for people, for a `join` that times out.

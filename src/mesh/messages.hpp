@@ -36,9 +36,9 @@ struct hello {
   /// It is to bring what was committed behind this position, out of a history file.
   std::optional<recovered_position> asks_past{};
   std::optional<recovered_position> has{};  ///< with `asks_state`: the state that the sender has
-  std::optional<std::uint8_t> segment{};    ///< nothing = an older version, which cannot forward
+  std::uint8_t segment = 0;
   std::string secret{};             ///< from the sender's state file; only the side that dials tells it
-  std::string secret_digest{};      ///< SHA-256 of that, in hex; older versions have neither
+  std::string secret_digest{};      ///< SHA-256 of that, in hex; release 0.3 has neither
   bool has_peers = false;           ///< its gmcast.peers is not empty
   std::uint64_t policy_number = 0;  ///< that the group has given this policy; 0 = none
 
@@ -89,7 +89,7 @@ struct group_state {
 struct visitor_answer {
   std::uint32_t reason = 0;  ///< an `errc`
   std::string text;
-  std::optional<group_state> group{};  ///< with the link matrix; older versions do not tell it
+  std::optional<group_state> group{};  ///< with the link matrix, if the member is in a view
 
   bool operator==(const visitor_answer&) const = default;
 };
@@ -122,7 +122,7 @@ struct admitted_node {
   std::string name{};
   std::string secret_digest{};  ///< as in its hello
   std::string key_digest{};     ///< of its certificate
-  std::string host{};           ///< only of an older version without TLS, which has neither of those
+  std::string host{};           ///< only of release 0.3 without TLS, which has neither of those
   bool has_peers = false;       ///< as in its hello
   bool is_invited = false;      ///< an operator has allowed it, so its name is enough
 
@@ -131,7 +131,7 @@ struct admitted_node {
 /// All of them: sent when a link comes up and when the set changes.
 struct peers {
   std::vector<peer_address> known;
-  std::vector<admitted_node> roster{};  ///< those that the sender vouches for; older versions tell none
+  std::vector<admitted_node> roster{};  ///< those that the sender vouches for; release 0.3 tells none
 
   bool operator==(const peers&) const = default;
 };
@@ -155,7 +155,7 @@ struct told_link {
 /// it changes, and periodically. The links are information for people; nothing is decided by them.
 struct link_report {
   std::vector<told_link> mine;
-  std::optional<std::uint8_t> segment{};  ///< of the sender; older versions do not tell it
+  std::optional<std::uint8_t> segment{};  ///< of the sender; nothing in a member_report without its row
   std::uint64_t clock_us = 0;             ///< the sender's monotonic clock, to measure round trips
   bool wants_durability = false;          ///< see engine/policy/durability_proposal.hpp
 
@@ -171,7 +171,7 @@ struct member_report {
   std::int64_t not_after = 0;      ///< seconds since 1970 (UTC)
   link_report links;               ///< its row; empty = it has told none
   std::string address{};           ///< where it can be dialled; empty = not known, or the one that is asked
-  std::optional<member_state> state{};  ///< older versions do not tell it
+  std::optional<member_state> state{};
 
   bool operator==(const member_report&) const = default;
 };

@@ -322,8 +322,7 @@ void connection::report() {
       hub_.owner.on_worn(id_);
     } else if (auto* up = std::get_if<link::up>(&*next)) {
       release_place(true);
-      if (up->peer.segment && up->peer.segment != hub_.make_link_settings().mine.segment)
-        limit_unsent(socket_, far_unsent_bytes);
+      if (up->peer.segment != hub_.make_link_settings().mine.segment) limit_unsent(socket_, far_unsent_bytes);
       watch(socket_, hub_.silence_max);
       boost::system::error_code ignored;
       if (!hub_.cut.add(socket_.native_handle())) socket_.shutdown(socket::shutdown_both, ignored);

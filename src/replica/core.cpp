@@ -127,7 +127,7 @@ void core::tune(const settings& how) {
   judge_primacy();
 }
 
-void core::handle_link_up(uuid process, std::string name, std::optional<std::uint8_t> segment) {
+void core::handle_link_up(uuid process, std::string name, std::uint8_t segment) {
   handle_link_down(process);
   peer& p = my_.peers.link_up(process, std::move(name), my_.now, segment);
   recorder_.note_alive(process);

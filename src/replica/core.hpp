@@ -88,7 +88,7 @@ class core {
   void renew_fence_lease() { fences_.renew_lease(); }
   void ask(std::uint64_t id, change what) { requests_.ask(id, std::move(what)); }
 
-  void handle_link_up(uuid process, std::string name, std::optional<std::uint8_t> segment);
+  void handle_link_up(uuid process, std::string name, std::uint8_t segment);
   void handle_link_down(uuid process);
   void handle_refused(uuid process);
   void handle_message(uuid from, const envelope& message);

@@ -54,8 +54,7 @@ void replica::ask(time_point now, std::uint64_t id, change what) {
   core_->advance(now);
   core_->ask(id, std::move(what));
 }
-void replica::handle_link_up(time_point now, uuid process, std::string name,
-                             std::optional<std::uint8_t> segment) {
+void replica::handle_link_up(time_point now, uuid process, std::string name, std::uint8_t segment) {
   core_->advance(now);
   core_->handle_link_up(process, std::move(name), segment);
 }

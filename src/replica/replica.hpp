@@ -358,10 +358,8 @@ class replica {
 
   // Inputs.
 
-  /// A greeted, authorised link to `process` is up (exactly one at a time per process). Without a
-  /// `segment` it has an older version, which neither forwards nor is forwarded.
-  void handle_link_up(time_point now, uuid process, std::string name,
-                      std::optional<std::uint8_t> segment = std::nullopt);
+  /// A greeted, authorised link to `process` is up (exactly one at a time per process).
+  void handle_link_up(time_point now, uuid process, std::string name, std::uint8_t segment = 0);
   void handle_link_down(time_point now, uuid process);
   /// The kernel at the member's address refused a dial, or the address answers as another process
   /// (PROTOCOL 16). Counts as silence until a link is up again.

@@ -160,7 +160,7 @@ struct view {
   std::vector<ban> bans;         ///< oldest first, at most limits::bans_max
   std::vector<removal> removed;  ///< newest last, at most limits::removed_max
   group_policy policy;
-  std::vector<launch> launches{};  ///< newest last, at most limits::launches_max. An older leader drops them
+  std::vector<launch> launches{};  ///< newest last, at most limits::launches_max
   keeper_set keepers{};
   bool is_resumed = false;  ///< this history began without an operator's choice, as by a re-formation
 

@@ -202,7 +202,7 @@ void put(Frame& frame, const mesh::hello& what) {
     put(into.mutable_state_history(), what.has->history);
     into.set_state_position(what.has->position);
   }
-  if (what.segment) into.set_segment(*what.segment);
+  into.set_segment(what.segment);
   put_digest(into.mutable_secret(), what.secret);
   put_digest(into.mutable_secret_digest(), what.secret_digest);
   into.set_has_peers(what.has_peers);
@@ -268,7 +268,7 @@ mesh::hello take(taker& with, const Hello& from) {
   made.policy_number = from.policy_number();
   if (!from.stream().empty()) made.stream = with.id(from.stream());
   made.goes_on = from.goes_on();
-  made.segment = take_segment(with, from);
+  made.segment = take_segment(with, from).value_or(0);
   made.secret = take_digest(with, from.secret());
   made.secret_digest = take_digest(with, from.secret_digest());
   made.has_peers = from.has_peers();

@@ -13,8 +13,7 @@
 
 namespace hauberk::wire {
 
-/// A visitor that sets `asks_links` and has these `options` also gets a `node_report`. An older node ignores
-/// the options, and sends none.
+/// A visitor that sets `asks_links` and has these `options` also gets a `node_report`.
 inline constexpr std::string_view node_report_wanted = "report=yes";
 /// The same, for a report that has `settings`.
 inline constexpr std::string_view settings_wanted = "report=settings";
@@ -68,7 +67,7 @@ struct setting {
 
 /// See `group::report_task`.
 struct task_report {
-  std::string text;  ///< empty = there is none, or the node's version does not tell
+  std::string text;  ///< empty = there is none
   bool is_finished = false;
 
   bool operator==(const task_report&) const = default;
@@ -91,7 +90,7 @@ struct node_report {
   std::vector<keeper_report> keepers;  ///< while they change, the old and the new ones
   std::vector<setting> settings{};     ///< see engine/status/security_facts.hpp
   std::string problem{};               ///< see `group::report_problem`
-  /// By its application, unless that leaves them to a member that does not lag. Older versions do not tell.
+  /// By its application, unless that leaves them to a member that does not lag.
   std::optional<bool> takes_clients{};
   bool is_mariadb = false;  ///< it has the options of such a server
   task_report task{};

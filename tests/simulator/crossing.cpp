@@ -27,7 +27,6 @@ std::vector<machine_index> meshed_members(simulation& group) {
     }
     all.push_back(i);
   }
-  std::erase_if(all, [&](machine_index i) { return !group.wires().segment_of(i); });
   return all;
 }
 

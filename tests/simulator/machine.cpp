@@ -101,7 +101,7 @@ void machine::start(const start_mode& how) {
 // As the engine does it: before this machine says that it has proved what is prepared.
 replica::settings machine::settings() const {
   replica::settings made = around_.settings;
-  made.segment = around_.wires.segment_of(index_).value_or(0);
+  made.segment = around_.wires.segment_of(index_);
   if (chunk_bytes_ != 0) made.chunk_bytes = chunk_bytes_;
   made.read_lease = read_lease_.value_or(made.read_lease);
   const duration usual = made.suspect_timeout;
@@ -319,9 +319,8 @@ void machine::hand_in(const input& what, time_point now) {
       time.say(name_, time.is_traced() ? "link up with n" + std::to_string(what.from + 1) : "");
       around_.mesh.handle_linked(index_, what.from, what.process);
       around_.record.handle_link(*process_->who, what.process, true);
-      process_->core.handle_link_up(
-          now, what.process, around_.record.seen().find(what.process)->name,
-          around_.wires.segment_of(index_) ? around_.wires.segment_of(what.from) : std::nullopt);
+      process_->core.handle_link_up(now, what.process, around_.record.seen().find(what.process)->name,
+                                    around_.wires.segment_of(what.from));
       break;
     case input::what::link_down:
       time.say(name_, time.is_traced() ? "link down with n" + std::to_string(what.from + 1) : "");

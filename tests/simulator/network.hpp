@@ -22,7 +22,7 @@ using connection_index = std::uint32_t;
 /// More machines than any run has: it numbers pairs, whatever the count is.
 inline constexpr machine_index machines_max = 64;
 /// Of each machine; nothing = it runs a version without segments.
-using segment_list = std::vector<std::optional<std::uint8_t>>;
+using segment_list = std::vector<std::uint8_t>;
 using message_ptr = std::shared_ptr<const replica::envelope>;
 
 /// What a process finds in its inbox.
@@ -84,10 +84,8 @@ class network {
 
   /// Before any machine starts.
   void set_segments(segment_list all) { segments_ = std::move(all); }
-  [[nodiscard]] std::optional<std::uint8_t> segment_of(machine_index which) const { return segments_[which]; }
-  [[nodiscard]] bool is_far(machine_index a, machine_index b) const {
-    return segments_[a] && segments_[b] && segments_[a] != segments_[b];
-  }
+  [[nodiscard]] std::uint8_t segment_of(machine_index which) const { return segments_[which]; }
+  [[nodiscard]] bool is_far(machine_index a, machine_index b) const { return segments_[a] != segments_[b]; }
   /// Of the payloads that were sent from one segment to another.
   [[nodiscard]] std::uint64_t crossed_bytes() const { return crossed_bytes_; }
 

@@ -246,7 +246,6 @@ void make_segments(profile& drawn, base::random chance, bool is_short) {
   const std::size_t count = drawn.machines > 3 && chance.percent(30) ? 3 : 2;
   for (std::size_t i = 0; i < drawn.machines; ++i)
     drawn.segments.emplace_back(static_cast<std::uint8_t>(i < count ? i : chance.below(count)));
-  if (drawn.is_upgrading && drawn.machines > 3) drawn.segments[chance.below(drawn.machines)].reset();
   if (is_short) shorten(drawn, chance);
 }
 
@@ -290,7 +289,7 @@ std::string describe(const profile& drawn) {
   if (drawn.bad_disk) text += ", bad disk at n" + std::to_string(*drawn.bad_disk + 1);
   if (drawn.is_durable) text += drawn.is_switched ? ", durable at times" : ", durable";
   if (!drawn.segments.empty()) text += ", segments";
-  for (const auto& one : drawn.segments) text += one ? " " + std::to_string(*one) : " -";
+  for (const auto& one : drawn.segments) text += " " + std::to_string(one);
   if (drawn.has_leases) text += ", read leases";
   if (drawn.has_still_clocks) text += ", still clocks";
   if (drawn.is_dense) text += ", dense";

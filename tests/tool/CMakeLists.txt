@@ -3,7 +3,7 @@ if(HAUBERK_TOOL)
   find_package(nlohmann_json 3 REQUIRED)
   pkg_check_modules(HAUBERK_HTTPLIB REQUIRED IMPORTED_TARGET cpp-httplib)
   hauberk_test(tool_pieces tool pieces_test.cpp feed_test.cpp options_test.cpp option_file_test.cpp server_file_test.cpp visit_test.cpp
-    status_table_test.cpp garb_file_test.cpp my_cnf_test.cpp segments_test.cpp comparison_test.cpp older_node_test.cpp
+    status_table_test.cpp garb_file_test.cpp my_cnf_test.cpp segments_test.cpp comparison_test.cpp
     endings_test.cpp to_galera_test.cpp
     ${PROJECT_SOURCE_DIR}/tests/loopback/net/party.cpp)
   target_link_libraries(tool_pieces PRIVATE hauberk_tool_parts)

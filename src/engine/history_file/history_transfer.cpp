@@ -155,8 +155,7 @@ void history_transfer::ask_all(const recovered_position& behind) {
     // The file of another group may go on from the same position in another way.
     const uuid its = peer ? strand_.replica->history_of(peer->process) : uuid{};
     if (!wanted.is_nil() && !its.is_nil() && its != wanted && copied_from_.empty()) continue;
-    const bool is_far =
-        peer && strand_.mesh->segment_of(peer->process).value_or(0) != settings_.replication.segment;
+    const bool is_far = peer && strand_.mesh->segment_of(peer->process) != settings_.replication.segment;
     linked.push_back({std::move(name), 0, is_far, peer && peer->process == leader_});
   }
   left_ = in_order(std::move(linked), settings_.name, {}, {});

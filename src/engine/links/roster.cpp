@@ -22,7 +22,7 @@ result<std::string> new_secret(const node_options& node) {
       fmt::format("{}\n{}\n{}\n{}", base::hex(seed->bytes), node.group, node.name, node.state_dir));
 }
 
-/// An older version vouches for its peers by their process ids.
+/// Release 0.3 vouches for its peers by their process ids.
 std::string digest_of_process(const uuid& process) { return tls::sha256_hex(to_string(process)); }
 
 bool is_set_to(const std::string& field, const std::string& value) {

@@ -13,7 +13,7 @@ namespace hauberk::engine {
 struct donor {
   std::string name;
   std::uint64_t backlog = 0;  ///< bytes committed that its application has yet to take, by its newest beat
-  bool is_far = false;        ///< it is in another segment; an older version counts as segment 0
+  bool is_far = false;        ///< it is in another segment
   bool is_leader = false;     ///< every commit waits for it, so it is spared
 };
 

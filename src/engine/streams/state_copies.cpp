@@ -136,7 +136,7 @@ std::vector<donor> state_copies::donors() {
       const auto at = strand_.mesh->find(name);
       const auto heard = at ? backlogs_.find(at->process) : backlogs_.end();
       if (!at || heard == backlogs_.end()) continue;
-      const bool is_far = strand_.mesh->segment_of(at->process).value_or(0) != settings_.replication.segment;
+      const bool is_far = strand_.mesh->segment_of(at->process) != settings_.replication.segment;
       all.push_back({std::move(name), heard->second, is_far});
     }
     return all;

@@ -17,8 +17,7 @@ peer& peer_table::add(const uuid& process, std::string name) {
   return p;
 }
 
-peer& peer_table::link_up(const uuid& process, std::string name, time_point now,
-                          std::optional<std::uint8_t> segment) {
+peer& peer_table::link_up(const uuid& process, std::string name, time_point now, std::uint8_t segment) {
   peer& p = add(process, std::move(name));
   p = peer(static_cast<known_process&&>(p));
   p.link_serial = ++serials_;

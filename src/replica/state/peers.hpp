@@ -21,7 +21,7 @@ struct known_process {
   // Written by `peer_table`.
   uuid process;
   std::string name;
-  std::optional<std::uint8_t> segment;  ///< nothing = an older version, or it never had a link with me
+  std::optional<std::uint8_t> segment;  ///< nothing = it never had a link with me
   std::uint32_t seat = 0;               ///< its newest seat number; 0 = not known
   std::uint32_t slot = 0;               ///< no other peer has it at the same time
   std::uint64_t process_serial = 0;     ///< no other peer ever has it
@@ -64,8 +64,7 @@ class peer_table {
   /// A process that never had a link with me.
   peer& add(const uuid& process, std::string name);
   /// What was known about its last link is forgotten.
-  peer& link_up(const uuid& process, std::string name, time_point now,
-                std::optional<std::uint8_t> segment = {});
+  peer& link_up(const uuid& process, std::string name, time_point now, std::uint8_t segment = 0);
   static void link_down(peer& p) { p.is_up = false; }
   /// A frame of that seat has come, which is not older than `peer::seat`. True if it is newer.
   static bool note_frame(peer& p, std::uint32_t seat, time_point now) {

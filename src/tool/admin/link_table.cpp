@@ -81,7 +81,7 @@ class table {
     return cells_[of.to * row + (of.from < of.to ? of.from : of.from - 1)];
   }
   [[nodiscard]] const std::string& name(std::size_t which) const { return members_[which].name; }
-  /// An older version reports neither its segment nor measurements.
+  /// Only a member that has reported its links has a segment.
   [[nodiscard]] bool is_measured(const link_cell& cell) const {
     return cell.is != nullptr && members_[cell.from].links.segment;
   }

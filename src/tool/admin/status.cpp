@@ -38,7 +38,7 @@ class status_reader {
     const auto with = asking_with(*node, what_.peer);
     if (!with) return failed(with.error());
     mesh::visitor_request wish;
-    wish.asks_links = true;  // what this asks for has come with the answer to that since there is a status
+    wish.asks_links = true;
     wish.options = wire::node_report_wanted;
     auto said = ask(*with, wish, status_patience);
     if (!said) return say(not_admitted, with->address + ": " + said.error().text);

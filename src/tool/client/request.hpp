@@ -36,7 +36,7 @@ struct answer {
   std::string name;                           ///< of the member that answers
   uuid process{};                             ///< the same
   std::int64_t clock = 0;                     ///< its time, in seconds since 1970; 0 = not told
-  std::optional<wire::node_report> report{};  ///< where it was asked for, and the member's version has it
+  std::optional<wire::node_report> report{};  ///< where it was asked for
   mesh::hello greeting{};
   std::optional<tls::certificate> shown{};  ///< nothing in a plaintext group
 };

@@ -408,11 +408,7 @@ void examine_group(const config::values& node, bool is_running, visitor who,
     const std::vector<std::string> peers = lacks_members ? node.peers : std::vector<std::string>();
     add_findings(monitor::look_once({who, address}, *said, peers, expected), is_running ? "" : node.name,
                  into);
-    const auto has_segment = [](const mesh::member_report& member) {
-      return member.links.segment.has_value();
-    };
-    if (std::ranges::any_of(said->members, has_segment))
-      for (const finding& found : examine_distances(said->members, timing)) into.add(report::of_group, found);
+    for (const finding& found : examine_distances(said->members, timing)) into.add(report::of_group, found);
     if (!node.is_server || !is_running || said->members.size() < 2) break;
     return add_differences(compare_servers({who, address}, *said, compares_rows), into);
   }

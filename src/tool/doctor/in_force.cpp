@@ -50,9 +50,6 @@ class comparing {
     for (const auto& [key, text] : facts) compare_fact(key, text, **loaded);
     if (!has_answered) return without(the_rest(), node_.why);
     compare_policy((*loaded)->policy_text);
-    if (!untold_.empty())
-      return without(base::join(untold_, ", "),
-                     "the node runs an older version, which does not tell that; upgrade and restart it");
     if (const std::string why = compare_history_key(); !why.empty())
       return without("gcache.encryption_key_file", why);
     made_.is_complete = true;
@@ -141,8 +138,8 @@ class comparing {
   void compare_fact(const std::string& key, const std::string& text, const engine::protection& loaded) {
     if (key == fact::history_file || key == fact::state_dir) return;  // they are no settings of security
     if (key == fact::crl) return compare_lists(text, *loaded.security);
-    if (!node_.facts.contains(key)) return untold_.push_back(key);
-    if (told(key) == text) return;
+    const bool is_told = node_.is == running_node::state::answered || node_.facts.contains(key);
+    if (!is_told || told(key) == text) return;
     const bool is_own = key == fact::certificate || key == fact::intermediates;
     const std::string remedy =
         is_own            ? how_to_load("socket.ssl_cert")
@@ -167,7 +164,6 @@ class comparing {
       ++in_force;
     }
     if (const auto cards = tls::inspect_file(path); cards && cards->crls.size() == in_force) return;
-    if (!node_.facts.contains(fact::crl)) return static_cast<void>(untold_.emplace_back(fact::crl));
     if (told(fact::crl) != digest)
       differs(fact::crl, "what " + path + " has now", told(fact::crl).empty() ? "none" : "another content",
               how_to_load("socket.ssl_crl"), "the running node has not loaded what " + path + " has now");
@@ -197,7 +193,6 @@ class comparing {
   const config::values& file_;
   const running_node& node_;
   comparison_with_node made_;
-  std::vector<std::string> untold_;  // facts that the node has not told
 };
 
 }  // namespace

@@ -20,7 +20,7 @@ struct running_node {
   state is = state::absent;
   std::string why;         ///< unless it has answered
   mesh::hello greeting{};  ///< if it has
-  /// Of an older node, and of one that does not answer, at most the certificate that it shows.
+  /// Of a node that does not answer, at most the certificate that it shows.
   engine::security_facts facts{};
 };
 

@@ -389,7 +389,7 @@ class message_maker {
                          text(20'000), flag(),  flag(), small(), list_ids(), flag(),    name()};
         if (flag()) made.asks_past = {id(), small()};
         if (flag()) made.has = {random_.id(), number()};
-        made.segment = segment();
+        made.segment = weight();
         made.secret = digest();
         made.secret_digest = digest();
         made.has_peers = flag();

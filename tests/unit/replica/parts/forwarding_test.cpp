@@ -34,7 +34,7 @@ TEST_F(forwarders, one_that_is_asked_turns_to_the_sender) {
   EXPECT_TRUE(chosen_for('e').is_nil());
 }
 
-TEST_F(forwarders, an_older_version_neither_forwards_nor_is_forwarded) {
+TEST_F(forwarders, a_peer_without_a_known_segment_neither_forwards_nor_is_forwarded) {
   peer_of('b').segment.reset();
   EXPECT_EQ(chosen_for('e'), process_of('c'));
   peer_of('d').segment.reset();
