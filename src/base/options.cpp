@@ -74,13 +74,6 @@ std::optional<duration> parse_iso_duration(std::string_view text) {
   return *days + *rest;
 }
 
-int hex_digit(char c) {
-  if (is_digit(c)) return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
-
 std::optional<std::string> percent_decoded(std::string_view text) {
   std::string plain;
   for (std::size_t i = 0; i < text.size(); ++i) {
@@ -89,9 +82,11 @@ std::optional<std::string> percent_decoded(std::string_view text) {
       continue;
     }
     if (i + 2 >= text.size()) return std::nullopt;
-    const int high = hex_digit(text[i + 1]), low = hex_digit(text[i + 2]);
-    if (high < 0 || low < 0 || is_control(static_cast<char>(high * 16 + low))) return std::nullopt;
-    plain += static_cast<char>(high * 16 + low);
+    unsigned char code = 0;
+    const char* const end = text.data() + i + 3;
+    if (std::from_chars(end - 2, end, code, 16).ptr != end || is_control(static_cast<char>(code)))
+      return std::nullopt;
+    plain += static_cast<char>(code);
     i += 2;
   }
   return plain;
@@ -164,27 +159,9 @@ std::optional<std::uint64_t> parse_number(std::string_view text) {
 
 std::optional<std::uint64_t> parse_size(std::string_view text) {
   if (text.empty()) return std::nullopt;
-  unsigned shift = 0;
-  switch (text.back()) {
-    case 'k':
-    case 'K':
-      shift = 10;
-      break;
-    case 'm':
-    case 'M':
-      shift = 20;
-      break;
-    case 'g':
-    case 'G':
-      shift = 30;
-      break;
-    case 't':
-    case 'T':
-      shift = 40;
-      break;
-    default:
-      return parse_number(text);
-  }
+  const std::size_t power = std::string_view("kmgt").find(lower(text).back());
+  if (power == std::string_view::npos) return parse_number(text);
+  const std::size_t shift = 10 * (power + 1);
   const auto number = parse_number(text.substr(0, text.size() - 1));
   if (!number || *number > (std::numeric_limits<std::uint64_t>::max() >> shift)) return std::nullopt;
   return *number << shift;

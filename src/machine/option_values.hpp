@@ -1,23 +1,17 @@
 // `config` gives its values as they were typed, and has checked them.
 #pragma once
 
-#include <algorithm>
-#include <cctype>
 #include <cstdint>
 #include <string>
 #include <string_view>
 
+#include "base/options.hpp"
 #include "hauberk/config.hpp"
 
 namespace hauberk::machine {
 
-inline std::string lower_case(std::string text) {
-  std::ranges::transform(text, text.begin(), [](unsigned char one) { return std::tolower(one); });
-  return text;
-}
-
 inline std::string lower_value(const config& options, std::string_view key) {
-  return lower_case(*options.get(key));
+  return base::options::lower(*options.get(key));
 }
 
 inline bool is_on(const config& options, std::string_view key) {
@@ -26,8 +20,7 @@ inline bool is_on(const config& options, std::string_view key) {
 }
 
 inline std::uint64_t bytes_of(const config& options, std::string_view key) {
-  const std::string text = lower_value(options, key);
-  return std::stoull(text) << (10 * (std::string_view("kmgt").find(text.back()) + 1));
+  return base::options::parse_size(*options.get(key)).value();
 }
 
 }  // namespace hauberk::machine

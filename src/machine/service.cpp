@@ -256,8 +256,7 @@ result<void> service::set_options(std::string_view options, milliseconds timeout
                                 in_force = now.options();
                                 return set;
                               });
-    const bool names_key =
-        machine::lower_case(std::string(options)).find("encryption_key_file") != std::string::npos;
+    const bool names_key = base::options::lower(options).find("encryption_key_file") != std::string::npos;
     return done && names_key ? in.change_key(config::parse(in_force).value(), deadline) : done;
   });
 }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "net/sockets.hpp"
+
 namespace hauberk::net {
 namespace {
 
@@ -12,12 +14,6 @@ namespace ip = boost::asio::ip;
 constexpr std::size_t visitors_max = 4096;
 // Of these, those that greeted: more than there can be members.
 constexpr std::size_t greeted_max = 256;
-
-std::string host_of(const ip::address& from) {
-  if (from.is_v6() && from.to_v6().is_v4_mapped())
-    return ip::make_address_v4(ip::v4_mapped, from.to_v6()).to_string();
-  return from.to_string();
-}
 
 }  // namespace
 
@@ -41,7 +37,7 @@ void door::set(door_rules how) {
 
 door::verdict door::admit(const ip::address& from, base::time_point now) {
   const std::lock_guard lock(mutex_);
-  if (how_.allowed && !how_.allowed->may_allow(host_of(from))) {
+  if (how_.allowed && !how_.allowed->may_allow(host_of({from, 0}))) {
     ++not_allowed_;
     return verdict::not_allowed;
   }

@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 
+#include "base/options.hpp"
 #include "mesh/address.hpp"
 #include "net/listener.hpp"
 #include "net/sockets.hpp"
@@ -59,6 +60,13 @@ bool needs_ipv6(const std::vector<std::string>& addresses) {
     return found && !found->empty() && std::ranges::all_of(*found, is_ipv6);
   };
   return own.front().is_v6() || std::ranges::any_of(addresses, has_only_ipv6);
+}
+
+std::string own_address_towards(const std::string& host) {
+  asio::io_context context;
+  const auto found = endpoints_of(context, base::options::join_address(host, 1));
+  const auto own = found && !host.empty() ? source_towards(found->front().address()) : asio::ip::address();
+  return own.is_unspecified() ? "" : own.to_string();
 }
 
 // No name is looked up for it: that could take long.

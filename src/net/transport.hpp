@@ -61,6 +61,8 @@ class handler {
 /// one of `peers` (host:port) calls it, or the address from which it would dial them, or that of its first
 /// network.
 [[nodiscard]] std::string own_host(const std::vector<std::string>& peers, std::uint16_t port);
+/// The own address on the route to `host`, which is looked up. Empty if there is none. Nothing is sent there.
+[[nodiscard]] std::string own_address_towards(const std::string& host);
 /// Whether a node with these addresses (host:port) cannot do with IPv4: this machine has only IPv6 addresses,
 /// or one of the names has. It looks names up only on a machine that has both.
 [[nodiscard]] bool needs_ipv6(const std::vector<std::string>& addresses);

@@ -201,6 +201,7 @@ class checker {
                                        path_.starts_with("src/inspection/");
     if (is_about_certificates && std::regex_match(header, files)) return;  // PEM files, validity times
     if (path_ == "src/base/pages.cpp" && header == "sys/mman.h") return;   // larger pages of memory, no files
+    if (path_ == "src/base/names.cpp" && header == "arpa/inet.h") return;  // the form of an address
     if (!here.above_water && std::regex_search(header, system))
       add(line, "below the waterline there is no I/O, clock or thread: <" + header + ">");
   }

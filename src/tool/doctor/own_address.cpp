@@ -15,10 +15,8 @@
 namespace hauberk::tool {
 namespace {
 
-struct place {
-  sockaddr_storage at{};
-  socklen_t size = 0;
-};
+/// The bytes of a `sockaddr`.
+using place = std::string;
 
 /// IP addresses without a port; none for a name that is not known.
 std::vector<place> places_of(const std::string& host) {
@@ -27,25 +25,17 @@ std::vector<place> places_of(const std::string& host) {
   if (::getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0) return {};
   const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> all(found, &::freeaddrinfo);
   std::vector<place> made;
-  for (const addrinfo* one = found; one != nullptr; one = one->ai_next) {
-    place& next = made.emplace_back();
-    next.size = std::min<socklen_t>(one->ai_addrlen, sizeof next.at);
-    std::copy_n(reinterpret_cast<const char*>(one->ai_addr), next.size, reinterpret_cast<char*>(&next.at));
-  }
+  for (const addrinfo* one = found; one != nullptr; one = one->ai_next)
+    made.emplace_back(reinterpret_cast<const char*>(one->ai_addr), one->ai_addrlen);
   return made;
-}
-
-bool is_same(const place& one, const place& other) {
-  const auto* const bytes = reinterpret_cast<const char*>(&one.at);
-  return one.size == other.size &&
-         std::equal(bytes, bytes + one.size, reinterpret_cast<const char*>(&other.at));
 }
 
 /// An address of this machine: a socket can have it, at any free port.
 bool is_here(const place& where) {
-  const int file = ::socket(where.at.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  const auto* const address = reinterpret_cast<const sockaddr*>(where.data());
+  const int file = ::socket(address->sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
   if (file < 0) return false;
-  const bool is_bound = ::bind(file, reinterpret_cast<const sockaddr*>(&where.at), where.size) == 0;
+  const bool is_bound = ::bind(file, address, static_cast<socklen_t>(where.size())) == 0;
   ::close(file);
   return is_bound;
 }
@@ -61,8 +51,7 @@ std::vector<std::string> endpoints_of(const std::string& address) {
   if (!parts) return {};
   std::vector<std::string> keys;
   for (const place& where : places_of(parts->host))
-    keys.push_back(std::string(reinterpret_cast<const char*>(&where.at), where.size) +
-                   std::to_string(parts->port.value_or(usual_port)));
+    keys.push_back(where + std::to_string(parts->port.value_or(usual_port)));
   return keys;
 }
 
@@ -75,7 +64,7 @@ bool listens_at(const config::values& node, const std::string& peer) {
       const auto own = base::options::parse_address(each);
       if (!own || own->port.value_or(usual_port) != wanted->port.value_or(usual_port)) return false;
       if (own->host.empty() || own->host == "0.0.0.0" || own->host == "::") return is_here(where);
-      return std::ranges::any_of(places_of(own->host), [&](const place& one) { return is_same(one, where); });
+      return std::ranges::count(places_of(own->host), where) != 0;
     });
   };
   return !all.empty() && std::ranges::all_of(all, is_listened_at);

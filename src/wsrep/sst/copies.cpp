@@ -63,11 +63,7 @@ void say_waiting(const server& host, const donor_list& list, const std::vector<s
 
 /// In UTC, for the name of a folder.
 std::string time_of_day() {
-  const auto seconds = static_cast<std::time_t>(os::milliseconds_since_1970() / 1000);
-  std::tm parts{};
-  ::gmtime_r(&seconds, &parts);
-  return fmt::format("{}{:02}{:02}-{:02}{:02}{:02}", parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday,
-                     parts.tm_hour, parts.tm_min, parts.tm_sec);
+  return base::utc_text(static_cast<std::int64_t>(os::milliseconds_since_1970() / 1000), "%Y%m%d-%H%M%S");
 }
 
 // The daemon of rsync asks for no password, and only the tunnel has to reach it. Its own TLS works there,
