@@ -2,7 +2,9 @@
 // links.cpp, member.cpp and rotate.cpp do it.
 #include <CLI/CLI.hpp>
 #include <exception>
+#include <functional>
 #include <iostream>
+#include <memory>
 #include <string>
 
 #include "net/standard_files.hpp"
@@ -22,10 +24,10 @@
 #include "tool/node/node.hpp"
 #include "tool/server_file.hpp"
 #include "tool/setup/setup.hpp"
+#include "tool/setup/to_galera.hpp"
 #include "tool/usage/certs_usage.hpp"
 #include "tool/usage/documents.hpp"
 #include "tool/usage/files_usage.hpp"
-#include "tool/usage/to_galera_usage.hpp"
 
 namespace {
 
@@ -58,12 +60,8 @@ void describe_log(CLI::App& command, Request& request) {
 
 void describe(CLI::App& command, node_request& node) {
   command.footer(node_footer);
-  command
-      .add_option("--options", node.options,
-                  "options, as 'key=value; key=value'; if one stands twice, the last counts")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_list(command, "--options", node.options, "TEXT",
+           "options, as 'key=value; key=value'; if one stands twice, the last counts");
   command.add_option("--config", node.config_file, "read this option file first; a my.cnf is one, too")
       ->type_name("FILE");
   command.add_flag("--json", node.json, "one JSON object per event");
@@ -104,10 +102,7 @@ void describe(CLI::App& command, arbitrator_request& arbitrator) {
       "In a durable group its history file there has the newest transactions. They are in clear unless\n"
       "gcache.encryption_key_file names a key.\n"
       "Example: hauberk arbitrator --config /etc/default/garb\n");
-  command.add_option("--options", arbitrator.options, "options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_list(command, "--options", arbitrator.options, "TEXT", "options, as 'key=value; key=value'");
   command
       .add_option("--config", arbitrator.config_file,
                   "read this file first: an option file, a my.cnf, or the settings of garbd")
@@ -135,16 +130,32 @@ void describe(CLI::App& command, setup_request& setup) {
   command.add_flag_function(
       "--encrypt-history", [&setup](std::int64_t said) { setup.encrypts_history = said > 0; },
       "each member makes a key for its history file, as encrypted tables need; default: as the last time");
-  command
-      .add_option("--arbitrator", setup.arbitrators, "also a folder for an arbitrator, named like a SERVER")
-      ->type_name("NAME")
-      ->expected(1)
-      ->allow_extra_args(false)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_list(command, "--arbitrator", setup.arbitrators, "NAME",
+           "also a folder for an arbitrator, named like a SERVER")
+      ->allow_extra_args(false);
   command.add_option("--dir", setup.folder, "the folder of all these folders")->capture_default_str();
   command
       .add_option("--ca-password-file", setup.password_file,
                   "file whose first line is the passphrase that encrypts the authority's key (AES-256)")
+      ->type_name("FILE");
+}
+
+void describe(CLI::App& command, to_galera_request& request) {
+  command.footer(
+      "Prints lines that override those of the server's configuration. Put them into a file that it reads\n"
+      "last, such as /etc/mysql/mariadb.conf.d/zzz-galera.cnf. They keep TLS, and their comments say what "
+      "is\n"
+      "lost. For an arbitrator's file it prints the settings of garbd. Run it at each member. It changes\n"
+      "nothing.\n"
+      "Example: hauberk to-galera --config /etc/mysql/my.cnf\n");
+  command.add_option("--config", request.config_file, "the server's my.cnf, or the arbitrator's file")
+      ->type_name("FILE")
+      ->required();
+  command
+      .add_option("--address", request.address,
+                  "where the other servers reach this one; default: from the configuration, or the routes")
+      ->type_name("HOST");
+  command.add_option("--provider", request.provider, "Galera's library; default: the one that is installed")
       ->type_name("FILE");
 }
 
@@ -159,16 +170,9 @@ void describe(CLI::App& command, doctor_request& doctor) {
       "What is wrong comes first.\n"
       "Ends with 0 if nothing is bad, with 3 if something here is bad, and with 5 if only a peer objects.\n"
       "Example: hauberk doctor --config db1.cnf --peer db2:4567\n");
-  command.add_option("--options", doctor.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", doctor.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
-  command.add_option("--peer", doctor.peers, "ask the node at this address, not those of gmcast.peers")
-      ->type_name("HOST:PORT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_node_options(command, doctor);
+  add_list(command, "--peer", doctor.peers, "HOST:PORT",
+           "ask the node at this address, not those of gmcast.peers");
   command.add_flag("--rows", doctor.compares_rows, "compare all rows between the MariaDB servers");
   command.add_flag("--json", doctor.json, "one JSON object per check");
 }
@@ -189,13 +193,7 @@ void describe(CLI::App& command, rotate_request& rotate) {
       "          hauberk rotate --config db1.cnf socket.ssl_compression=zstd\n"
       "          hauberk rotate --config db1.cnf --ca\n"
       "          hauberk rotate --config db1.cnf --leaves\n");
-  command.add_option("--options", rotate.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->allow_extra_args(false)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", rotate.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
+  add_node_options(command, rotate)->allow_extra_args(false);
   command.add_option("--peer", rotate.peer, "the member to ask")->type_name("HOST:PORT");
   command.add_flag("--ca", rotate.anchors, "trust the CAs that this member now has in socket.ssl_ca");
   command.add_flag("--leaves", rotate.leaves, "let all members load their new certificates");
@@ -213,12 +211,7 @@ void describe(CLI::App& command, links_request& links) {
       "Ends with 0 if every two members have a link, both ends report the same, and all links are\n"
       "encrypted or none is. Else it ends with 8.\n"
       "Example: hauberk links --config db1.cnf\n");
-  command.add_option("--options", links.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", links.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
+  add_node_options(command, links);
   command.add_option("--peer", links.peer, "the member to ask")->type_name("HOST:PORT");
   command.add_flag("--json", links.json, "one JSON object per member and direction of a link");
 }
@@ -233,12 +226,7 @@ void describe(CLI::App& command, status_request& status) {
       "member is silent, catches up, lags, reports a problem, or has an expired certificate.\n"
       "Examples: sudo hauberk status\n"
       "          hauberk status --config db1.cnf --members 3\n");
-  command.add_option("--options", status.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", status.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
+  add_node_options(command, status);
   command.add_option("--peer", status.peer, "the member to ask")->type_name("HOST:PORT");
   command.add_option("--members", status.members, "how many members the group should have")
       ->type_name("COUNT")
@@ -258,15 +246,12 @@ void describe(CLI::App& command, monitor_request& monitor) {
       "Prometheus at /metrics. It is no member and changes nothing. Any address but loopback needs TLS,\n"
       "and then every client needs a certificate. It runs until TERM or INT.\n"
       "Example: hauberk monitor --config db1.cnf --members 3\n");
-  const auto add_list = [&](const char* flag, auto& values, const char* type, const char* meaning) {
-    command.add_option(flag, values, meaning)->type_name(type)->expected(1)->take_all();
-  };
   const auto add_file = [&](const char* flag, std::string& path, const char* meaning) {
     return command.add_option(flag, path, meaning)->type_name("FILE");
   };
-  add_list("--options", monitor.options, "TEXT", "the node's options, as 'key=value; key=value'");
-  add_file("--config", monitor.config_file, "read this option file first; a my.cnf is one, too");
-  add_list("--peer", monitor.peers, "HOST:PORT", "start with this member, not with the node and its peers");
+  add_node_options(command, monitor);
+  add_list(command, "--peer", monitor.peers, "HOST:PORT",
+           "start with this member, not with the node and its peers");
   command.add_option("--members", monitor.members, "how many members the group should have")
       ->check(CLI::Range(1, 64));
   command.add_option("--interval", monitor.interval_seconds, "seconds between two requests to a member")
@@ -301,12 +286,7 @@ void describe(CLI::App& command, member_request& member) {
       "lead    makes it the leader, as before maintenance of the one that leads now\n"
       "Without --peer the command asks the node that the options belong to.\n"
       "Example: hauberk member evict db3 'its disk fails' --config db1.cnf\n");
-  command.add_option("--options", member.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", member.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
+  add_node_options(command, member);
   command.add_option("--peer", member.peer, "the member to ask")->type_name("HOST:PORT");
   command.add_option("ACTION", member.action, "evict, allow, weight or lead")
       ->required()
@@ -337,8 +317,8 @@ void describe(CLI::App& command, bench_request& bench) {
 
 /// Without any options, a command is about the server or the arbitrator of this machine.
 template <typename Request>
-void default_to_local_node(const CLI::App& command, Request& request) {
-  if (!command.parsed() || !request.options.empty() || !request.config_file.empty()) return;
+void default_to_local_node(Request& request) {
+  if (!request.options.empty() || !request.config_file.empty()) return;
   const auto of_server = file_of_local_server();
   const auto file = of_server ? *of_server : file_of_service();
   if (!file)
@@ -348,6 +328,28 @@ void default_to_local_node(const CLI::App& command, Request& request) {
   request.config_file = *file;
 }
 
+void require_options(node_request& node) {
+  if (node.options.empty() && node.config_file.empty()) throw CLI::RequiredError("--options or --config");
+}
+
+struct commands {
+  CLI::App& app;
+  std::function<int()> chosen{};  ///< after parsing: runs the command, and returns its exit code
+
+  /// `complete` is called after parsing, and may throw a CLI::ParseError.
+  template <typename Request>
+  void add(const char* name, const char* summary, int (*run)(const Request&),
+           std::type_identity_t<void (*)(Request&)> complete = nullptr) {
+    const auto request = std::make_shared<Request>();
+    CLI::App* const command = app.add_subcommand(name, summary);
+    describe(*command, *request);
+    command->callback([this, request, run, complete] {
+      if (complete != nullptr) complete(*request);
+      chosen = [request, run] { return run(*request); };
+    });
+  }
+};
+
 int run(int argc, char** argv) {
   CLI::App app(
       "Runs a member of a Hauberk group, makes certificates, checks a node before it joins, and shows and\n"
@@ -356,60 +358,28 @@ int run(int argc, char** argv) {
   app.set_version_flag("--version", std::string("hauberk ") + hauberk::build_name());
   app.footer(std::string(exit_codes_help));
   app.require_subcommand(0, 1);  // one is needed, but then a misspelt one is named
-  node_request node;
-  certs_command certs;
-  auto* node_command = app.add_subcommand("node", "run a member: broadcast lines, print the ordered stream");
-  describe(*node_command, node);
-  status_request status;
-  auto* status_command =
-      app.add_subcommand("status", "show whether a running group is primary, and how each member is");
-  describe(*status_command, status);
-  monitor_request monitor;
-  auto* monitor_command = app.add_subcommand("monitor", "serve a page and metrics about a running group");
-  describe(*monitor_command, monitor);
-  auto* certs_app = app.add_subcommand("certs", "make, renew, revoke and show certificates");
-  describe(*certs_app, certs);
-  setup_request setup;
-  auto* setup_command =
-      app.add_subcommand("setup", "make certificates and configuration for a MariaDB cluster");
-  describe(*setup_command, setup);
-  to_galera_request to_galera;
-  const auto* to_galera_command = add_to_galera(app, to_galera);
-  arbitrator_request arbitrator;
-  auto* arbitrator_command = app.add_subcommand("arbitrator", "run a member that votes and has no database");
-  describe(*arbitrator_command, arbitrator);
-  doctor_request doctor;
-  auto* doctor_command =
-      app.add_subcommand("doctor", "check options, certificates and peers, and what is in force");
-  describe(*doctor_command, doctor);
-  rotate_request rotate;
-  auto* rotate_command = app.add_subcommand(
-      "rotate", "change certificates, ciphers or other shared settings of a running group");
-  describe(*rotate_command, rotate);
-  options_request options;
-  auto* options_command = app.add_subcommand("options", "list all options, with defaults and meanings");
-  describe(*options_command, options);
-  links_request links;
-  auto* links_command =
-      app.add_subcommand("links", "show the links between the members, and how they are encrypted");
-  describe(*links_command, links);
-  member_request member;
-  auto* member_command =
-      app.add_subcommand("member", "evict a member, lift a ban, change a weight, or choose the leader");
-  describe(*member_command, member);
-
-  history_request log;
-  auto* log_command = app.add_subcommand("log", "show what a node's history file has");
-  describe(*log_command, log);
-  position_request position;
-  auto* position_command = app.add_subcommand("position", "show how far the data of a stopped node go");
-  describe(*position_command, position);
-  backup_request backup;
-  auto* backup_command = app.add_subcommand("backup", "back up a running service, or check a backup");
-  describe(*backup_command, backup);
-  bench_request bench;
-  auto* bench_command = app.add_subcommand("bench", "measure ciphers and compression on this machine");
-  describe(*bench_command, bench);
+  commands all{app};
+  all.add("node", "run a member: broadcast lines, print the ordered stream", run_node, require_options);
+  all.add("status", "show whether a running group is primary, and how each member is", run_status,
+          default_to_local_node);
+  all.add("monitor", "serve a page and metrics about a running group", run_monitor, default_to_local_node);
+  all.add("certs", "make, renew, revoke and show certificates", hauberk::tool::run);
+  all.add("setup", "make certificates and configuration for a MariaDB cluster", run_setup);
+  all.add("to-galera", "print the configuration with which a server goes back to Galera", run_to_galera);
+  all.add("arbitrator", "run a member that votes and has no database", run_arbitrator);
+  all.add("doctor", "check options, certificates and peers, and what is in force", run_doctor,
+          default_to_local_node);
+  all.add("rotate", "change certificates, ciphers or other shared settings of a running group", run_rotate,
+          default_to_local_node);
+  all.add("options", "list all options, with defaults and meanings", run_options);
+  all.add("links", "show the links between the members, and how they are encrypted", run_links,
+          default_to_local_node);
+  all.add("member", "evict a member, lift a ban, change a weight, or choose the leader", run_member,
+          default_to_local_node);
+  all.add("log", "show what a node's history file has", run_history);
+  all.add("position", "show how far the data of a stopped node go", run_position, default_to_local_node);
+  all.add("backup", "back up a running service, or check a backup", run_backup);
+  all.add("bench", "measure ciphers and compression on this machine", run_bench);
 
   // For the installation; the empty group hides them.
   const auto* wants_manual = app.add_flag("--manual-page")->group("");
@@ -425,15 +395,6 @@ int run(int argc, char** argv) {
       throw CLI::RequiredError(
           "a command (node, status, monitor, certs, setup, to-galera, arbitrator, doctor, rotate, links, "
           "member, log, position, backup, bench or options)");
-    if (node_command->parsed() && node.options.empty() && node.config_file.empty())
-      throw CLI::RequiredError("--options or --config");
-    default_to_local_node(*doctor_command, doctor);
-    default_to_local_node(*rotate_command, rotate);
-    default_to_local_node(*links_command, links);
-    default_to_local_node(*status_command, status);
-    default_to_local_node(*monitor_command, monitor);
-    default_to_local_node(*member_command, member);
-    default_to_local_node(*position_command, position);
   } catch (const CLI::Success& wanted) {  // help or version
     return app.exit(wanted);
   } catch (const CLI::ParseError& problem) {
@@ -442,21 +403,7 @@ int run(int argc, char** argv) {
     return logger("info").said(bad_usage,
                                std::string(problem.what()) + " (see hauberk " + command + "--help)");
   }
-  if (setup_command->parsed()) return run_setup(setup);
-  if (to_galera_command->parsed()) return run_to_galera(to_galera);
-  if (arbitrator_command->parsed()) return run_arbitrator(arbitrator);
-  if (doctor_command->parsed()) return run_doctor(doctor);
-  if (rotate_command->parsed()) return run_rotate(rotate);
-  if (links_command->parsed()) return run_links(links);
-  if (status_command->parsed()) return run_status(status);
-  if (monitor_command->parsed()) return run_monitor(monitor);
-  if (options_command->parsed()) return run_options(options);
-  if (member_command->parsed()) return run_member(member);
-  if (log_command->parsed()) return run_history(log);
-  if (position_command->parsed()) return run_position(position);
-  if (backup_command->parsed()) return run_backup(backup);
-  if (bench_command->parsed()) return run_bench(bench);
-  return node_command->parsed() ? run_node(node) : hauberk::tool::run(certs);
+  return all.chosen();
 }
 
 /// An answer that could not be written, as on a full disk, is none.

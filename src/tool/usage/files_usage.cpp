@@ -1,19 +1,6 @@
 #include "tool/usage/files_usage.hpp"
 
 namespace hauberk::tool {
-namespace {
-
-template <typename Request>
-void add_node_options(CLI::App& command, Request& request) {
-  command.add_option("--options", request.options, "the node's options, as 'key=value; key=value'")
-      ->type_name("TEXT")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  command.add_option("--config", request.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
-}
-
-}  // namespace
 
 void describe(CLI::App& command, history_request& log) {
   command.footer(

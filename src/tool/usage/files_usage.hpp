@@ -1,4 +1,4 @@
-// The command lines of the commands that work on a node's files.
+// The command lines of the commands that work on a node's files, and the flags that most commands share.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -8,6 +8,22 @@
 #include "tool/admin/position.hpp"
 
 namespace hauberk::tool {
+
+/// A flag with one value, which may be repeated.
+inline CLI::Option* add_list(CLI::App& command, const char* flag, std::vector<std::string>& values,
+                             const char* type, const char* meaning) {
+  return command.add_option(flag, values, meaning)->type_name(type)->expected(1)->take_all();
+}
+
+/// `--options` and `--config`. Returns the first.
+template <typename Request>
+CLI::Option* add_node_options(CLI::App& command, Request& request) {
+  CLI::Option* const options = add_list(command, "--options", request.options, "TEXT",
+                                        "the node's options, as 'key=value; key=value'");
+  command.add_option("--config", request.config_file, "read this option file first; a my.cnf is one, too")
+      ->type_name("FILE");
+  return options;
+}
 
 void describe(CLI::App& command, history_request& log);
 void describe(CLI::App& command, position_request& position);
