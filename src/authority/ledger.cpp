@@ -31,18 +31,10 @@ std::optional<std::int64_t> date_of(const std::string& text) {
   return seconds_of(time.get());
 }
 
-std::vector<std::string> split_fields(std::string_view line) {
-  std::vector<std::string> parts;
-  for (;;) {
-    const std::size_t end = std::min(line.find('\t'), line.size());
-    parts.emplace_back(line.substr(0, end));
-    if (end == line.size()) return parts;
-    line.remove_prefix(end + 1);
-  }
-}
-
 std::optional<ledger_entry> entry_of(std::string_view line) {
-  const std::vector<std::string> parts = split_fields(line);
+  const auto views = base::split(line, '\t');
+  std::vector<std::string> parts(views.begin(), views.end());
+  if (line.ends_with('\t')) parts.emplace_back();  // an empty subject
   if (parts.size() != fields) return std::nullopt;
   ledger_entry made;
   const auto expires = date_of(parts[1]);
@@ -92,10 +84,7 @@ result<ledger> ledger::read(const std::string& path) {
 result<ledger> ledger::parse(std::string_view text, const std::string& path) {
   ledger made;
   std::size_t number = 0;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
+  for (const std::string_view line : base::split(text, '\n')) {
     ++number;
     if (line.empty()) continue;
     auto entry = entry_of(line);

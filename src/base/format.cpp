@@ -29,6 +29,15 @@ std::string join(std::span<const std::string> texts, std::string_view separator)
   return fmt::format("{}", fmt::join(texts, separator));
 }
 
+std::vector<std::string_view> split(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  while (!text.empty()) {
+    parts.push_back(text.substr(0, text.find(separator)));
+    text.remove_prefix(std::min(parts.back().size() + 1, text.size()));
+  }
+  return parts;
+}
+
 std::string hex(std::span<const std::byte> bytes, std::string_view separator) {
   return fmt::format("{:02x}", as_numbers(bytes, separator));
 }

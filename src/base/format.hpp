@@ -36,6 +36,9 @@ template <class Range, class TextOf = std::identity>
   return join(std::span<const std::string>(texts), separator);
 }
 
+/// The parts of `text` between the separators. A separator at its end is followed by no empty part.
+[[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
+
 /// Two lower-case digits for each byte, with `separator` between the bytes.
 [[nodiscard]] std::string hex(std::span<const std::byte> bytes, std::string_view separator = {});
 /// The same with upper-case digits.

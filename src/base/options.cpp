@@ -7,6 +7,7 @@
 #include <numeric>
 
 #include "base/characters.hpp"
+#include "base/format.hpp"
 
 namespace hauberk::base::options {
 namespace {
@@ -119,10 +120,7 @@ std::optional<cluster_url> parse_cluster_url(std::string_view text) {
   const std::size_t question = std::min(text.find('?'), text.size());
   url.hosts = trim(text.substr(0, question));
   text.remove_prefix(std::min(question + 1, text.size()));
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('&'), text.size());
-    const std::string_view pair = text.substr(0, end);
-    text.remove_prefix(std::min(end + 1, text.size()));
+  for (const std::string_view pair : split(text, '&')) {
     if (pair.empty()) continue;
     const std::size_t equals = pair.find('=');
     if (equals == std::string_view::npos || equals == 0) return std::nullopt;
@@ -218,11 +216,8 @@ std::string join_address(std::string_view host, std::uint16_t port) {
 
 std::vector<std::string> split_list(std::string_view text) {
   std::vector<std::string> parts;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find(','), text.size());
-    if (const auto part = trim(text.substr(0, end)); !part.empty()) parts.emplace_back(part);
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
+  for (const std::string_view part : split(text, ','))
+    if (!trim(part).empty()) parts.emplace_back(trim(part));
   return parts;
 }
 

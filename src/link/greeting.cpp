@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/format.hpp"
 #include "mesh/mesh.hpp"
 
 namespace hauberk::link {
@@ -16,9 +17,7 @@ using fields = std::map<std::string_view, std::string>;
 
 fields fields_of(std::string_view policy) {
   fields made;
-  while (!policy.empty()) {
-    const auto line = policy.substr(0, policy.find('\n'));
-    policy.remove_prefix(std::min(policy.size(), line.size() + 1));
+  for (const std::string_view line : base::split(policy, '\n')) {
     const auto equals = line.find('=');
     if (equals == std::string_view::npos) continue;
     auto& value = made[line.substr(0, equals)];

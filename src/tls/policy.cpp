@@ -39,16 +39,6 @@ result<void> read_rekey(std::string_view key, std::string_view value, settings& 
   return {};
 }
 
-std::vector<std::string> parts_of(std::string_view text, char separator) {
-  std::vector<std::string> parts;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find(separator), text.size());
-    parts.emplace_back(text.substr(0, end));
-    text.remove_prefix(std::min(text.size(), end + 1));
-  }
-  return parts;
-}
-
 /// Leaves unsaid what comes out the same without it. (Our own default may have groups that this OpenSSL
 /// lacks: nobody wrote them, so nobody is warned of them.)
 void leave_defaults_unsaid(settings& of) {
@@ -86,7 +76,8 @@ result<void> read_line(std::string_view key, std::string_view value, settings& i
   } else if (key == "socket.ssl_rekey") {
     return read_rekey(key, value, into);
   } else if (key == "socket.ssl_anchors") {
-    into.anchors = parts_of(value, ',');
+    const auto anchors = base::split(value, ',');
+    into.anchors.assign(anchors.begin(), anchors.end());
     if (into.anchors.empty()) return bad(key, value, "the fingerprints of trust anchors");
   } else {
     return error(errc::bad_option, "policy: " + std::string(key.substr(0, 100)) +
@@ -122,7 +113,7 @@ std::string policy_text_of(const settings& from, const material& read, const alg
 
 result<policy_fields> read_policy(std::string_view text) {
   policy_fields made;
-  for (const std::string& line : parts_of(text, '\n')) {
+  for (const std::string_view line : base::split(text, '\n')) {
     const std::size_t equals = line.find('=');
     if (equals == 0 || equals == std::string::npos ||
         !made.emplace(line.substr(0, equals), line.substr(equals + 1)).second)
@@ -163,9 +154,7 @@ result<settings> with_policy(settings local, std::string_view text) {
   local.anchors.clear();
   local.rules = profile::standard;
   local.rekey = {};
-  while (!text.empty()) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
+  for (const std::string_view line : base::split(text, '\n')) {
     const auto equals = line.find('=');
     if (equals == std::string_view::npos)
       return error(errc::bad_option, "policy: \"" + std::string(line.substr(0, 100)) + "\" is no key=value");

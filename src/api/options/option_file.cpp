@@ -91,12 +91,10 @@ bool is_writable_by_all(const std::string& path) {
 bool is_my_cnf(std::string_view text) {
   constexpr std::array starts{"[aria",  "[client", "[galera]", "[garb", "[isam",
                               "[maria", "[my",     "[server]", "[sst",  "[xtrabackup"};
-  while (!text.empty()) {
-    const std::string line = grammar::lower(grammar::trim(text.substr(0, text.find('\n'))));
-    if (std::ranges::any_of(starts, [&](const char* start) { return line.starts_with(start); })) return true;
-    text.remove_prefix(std::min(text.find('\n'), text.size() - 1) + 1);
-  }
-  return false;
+  return std::ranges::any_of(base::split(text, '\n'), [&](std::string_view whole) {
+    const std::string line = grammar::lower(grammar::trim(whole));
+    return std::ranges::any_of(starts, [&](const char* start) { return line.starts_with(start); });
+  });
 }
 
 /// The files *.cnf of a folder, in the order of their names.

@@ -167,17 +167,10 @@ std::string as_stated(std::string_view configured, bool follows_durability) {
 }
 
 std::vector<std::string> anchors_of(std::string_view text) {
-  std::vector<std::string> made;
   const auto read = tls::read_policy(text);
-  if (!read) return made;
+  if (!read) return {};
   const auto at = read->find(anchors_key);
-  if (at == read->end()) return made;
-  std::string_view rest = at->second;
-  while (!rest.empty()) {
-    made.emplace_back(rest.substr(0, rest.find(',')));
-    rest.remove_prefix(std::min(rest.size(), made.back().size() + 1));
-  }
-  return made;
+  return at == read->end() ? std::vector<std::string>() : base::options::split_list(at->second);
 }
 
 std::string with_anchor_list(std::string_view text, const std::set<std::string>& fingerprints) {

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/format.hpp"
+#include "base/options.hpp"
 #include "tls/files/file_text.hpp"
 
 namespace hauberk::tls {
@@ -26,12 +28,7 @@ bool is_key_text(std::string_view text) {
 secret_text joined_lines(std::string_view text) {
   secret_text joined;
   joined.text.reserve(text.size() + 3);  // with the padding of base64, so that no copy is left behind
-  while (!text.empty()) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
-    joined.text += line.substr(std::min(line.find_first_not_of(" \t"), line.size()));
-  }
+  for (const std::string_view line : base::split(text, '\n')) joined.text += base::options::trim(line);
   return joined;
 }
 

@@ -27,19 +27,6 @@ error bad(const std::string& entry, const std::string& expected) {
                                 "\" is not allowed: expected " + expected};
 }
 
-std::vector<std::string> split_names(std::string_view text) {
-  std::vector<std::string> parts;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find(','), text.size());
-    std::string_view part = text.substr(0, end);
-    text.remove_prefix(std::min(text.size(), end + 1));
-    while (!part.empty() && part.front() == ' ') part.remove_prefix(1);
-    while (!part.empty() && part.back() == ' ') part.remove_suffix(1);
-    parts.emplace_back(part);
-  }
-  return parts;
-}
-
 result<std::string> read_name(const std::string& entry) {
   const bool is_printable =
       std::none_of(entry.begin(), entry.end(), [](unsigned char c) { return c <= ' ' || c == 127; });
@@ -62,8 +49,8 @@ result<std::string> read_pin(const std::string& entry) {
 result<std::vector<std::string>> read_entries(std::string_view list,
                                               result<std::string> (*read)(const std::string&)) {
   std::vector<std::string> made;
-  for (const std::string& entry : split_names(list)) {
-    auto one = read(entry);
+  for (const std::string_view entry : base::split(list, ',')) {
+    auto one = read(std::string(base::options::trim(entry)));
     if (!one) return one.error();
     made.push_back(std::move(*one));
   }

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <ctime>
-#include <random>
 #include <variant>
 
 #include "api/options/values.hpp"
 #include "base/format.hpp"
+#include "engine/draw_uuid.hpp"
 #include "engine/policy/policy.hpp"
 #include "inspection/glimpse.hpp"
 #include "link/greeting.hpp"
@@ -15,13 +15,6 @@
 
 namespace hauberk::tool {
 namespace {
-
-uuid draw_process() {
-  std::random_device chance;
-  uuid made;
-  for (auto& byte : made.bytes) byte = static_cast<std::uint8_t>(chance());
-  return made;
-}
 
 using tls::finding;
 using tls::grade;
@@ -280,7 +273,7 @@ visitor visitor_of(const config& options, own_policy by, std::int64_t now) {
   made.mine.protocol_max = replica::own_protocols.max;
   made.mine.group = values.group;
   made.mine.name = values.name;
-  made.mine.process = draw_process();
+  made.mine.process = engine::draw_uuid();
   made.mine.address = values.address;
   made.mine.policy_text = std::move(by.text);
   made.mine.policy_digest = tls::sha256_hex(made.mine.policy_text);
