@@ -118,12 +118,12 @@ class group_report {
     return made;
   }
   [[nodiscard]] bool is_well() const {
-    const bool has_quorum_here = !is_in_no_view() && (!said_.last.group || said_.last.group->is_primary);
-    return has_quorum_here && std::ranges::none_of(problems_, &monitor::finding::is_outage);
+    return has_quorum_here() && std::ranges::none_of(problems_, &monitor::finding::is_outage);
   }
 
  private:
   [[nodiscard]] bool is_in_no_view() const { return reason_of(said_.last) != errc::ok; }
+  [[nodiscard]] bool has_quorum_here() const { return said_.last.group && said_.last.group->is_primary; }
   /// A mere notice, since it may be wanted.
   [[nodiscard]] const monitor::finding* openness() const {
     const auto found = std::ranges::find(all_.findings, "open_group", &monitor::finding::kind);
@@ -162,8 +162,7 @@ class group_report {
   }
   [[nodiscard]] std::string primary_words() const {
     if (is_in_no_view()) return all_.primaries() == 0 ? "not primary" : "primary without this node";
-    if (!said_.last.group) return "primary or not is not known";
-    return said_.last.group->is_primary ? "primary" : "not primary";
+    return has_quorum_here() ? "primary" : "not primary";
   }
 
   [[nodiscard]] json finding_objects() const {
