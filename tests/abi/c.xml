@@ -51,7 +51,13 @@
   <elf-symbol name='constant_HAUBERK_REFUSED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_REJOIN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_RETRY' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_STATE_BACKUP' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_STATE_FOREIGN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_STATE_LOST' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_STATE_TRANSFER_NEEDED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_STATE_UNCHECKED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_STATE_UNVERIFIED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_STATE_VERIFIED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_SUPERSEDED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_TEXT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_TIMED_OUT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -104,6 +110,7 @@
   <elf-symbol name='hauberk_known_option_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_leave_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_load_options_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_noted_generation_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_open_stream_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_open_stream_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_read_history_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -387,7 +394,7 @@
     <var-decl name='sum_ns' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_host' size-in-bits='1472' is-struct='yes' visibility='default' id='704a8ec2'>
+  <class-decl name='hauberk_host' size-in-bits='1600' is-struct='yes' visibility='default' id='704a8ec2'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
    </data-member>
@@ -453,6 +460,12 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='1408'>
     <var-decl name='replay' type-id='96792dfa' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1472'>
+    <var-decl name='state' type-id='9da381c4' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1536'>
+    <var-decl name='generation' type-id='caa804f2' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_link' size-in-bits='640' is-struct='yes' visibility='default' id='1a1cf580'>
@@ -1155,6 +1168,7 @@
   <pointer-type-def type-id='3e97bc93' size-in-bits='64' id='53ed6ec7' />
   <pointer-type-def type-id='b54c29ca' size-in-bits='64' id='2d366e44' />
   <pointer-type-def type-id='ec5d255c' size-in-bits='64' id='3d8df656' />
+  <pointer-type-def type-id='b9dda1fc' size-in-bits='64' id='5398921e' />
   <pointer-type-def type-id='f4233263' size-in-bits='64' id='6732bf7f' />
   <pointer-type-def type-id='28765ae3' size-in-bits='64' id='65a541cf' />
   <pointer-type-def type-id='c2e52218' size-in-bits='64' id='fb00e6f2' />
@@ -1597,6 +1611,30 @@
    <parameter type-id='2df02d06' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='constant_HAUBERK_STATE_UNCHECKED' mangled-name='constant_HAUBERK_STATE_UNCHECKED' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_STATE_UNCHECKED'>
+   <parameter type-id='bdb9bc37' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_STATE_VERIFIED' mangled-name='constant_HAUBERK_STATE_VERIFIED' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_STATE_VERIFIED'>
+   <parameter type-id='204c7920' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_STATE_BACKUP' mangled-name='constant_HAUBERK_STATE_BACKUP' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_STATE_BACKUP'>
+   <parameter type-id='69955b75' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_STATE_LOST' mangled-name='constant_HAUBERK_STATE_LOST' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_STATE_LOST'>
+   <parameter type-id='2df02d06' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_STATE_UNVERIFIED' mangled-name='constant_HAUBERK_STATE_UNVERIFIED' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_STATE_UNVERIFIED'>
+   <parameter type-id='67dc3fcb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_STATE_FOREIGN' mangled-name='constant_HAUBERK_STATE_FOREIGN' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_STATE_FOREIGN'>
+   <parameter type-id='5a6e4c64' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='constant_HAUBERK_LOG_ERROR' mangled-name='constant_HAUBERK_LOG_ERROR' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_LOG_ERROR'>
    <parameter type-id='bdb9bc37' />
    <return type-id='48b5725f' />
@@ -1783,6 +1821,10 @@
   </function-decl>
   <function-decl name='hauberk_load_options_in_HAUBERK_1_3' mangled-name='hauberk_load_options_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_load_options_in_HAUBERK_1_3'>
    <parameter type-id='ef2631e0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_noted_generation_in_HAUBERK_1_11' mangled-name='hauberk_noted_generation_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_noted_generation_in_HAUBERK_1_11'>
+   <parameter type-id='5398921e' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_open_stream_in_HAUBERK_1' mangled-name='hauberk_open_stream_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_open_stream_in_HAUBERK_1'>
@@ -2013,6 +2055,12 @@
    <parameter type-id='c574043e' />
    <parameter type-id='7d9ef387' />
    <parameter type-id='eae75fdb' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='b9dda1fc'>
+   <parameter type-id='80f4b756' />
+   <parameter type-id='5d6479ae' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>

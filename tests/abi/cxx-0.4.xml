@@ -578,10 +578,6 @@
    <parameter type-id='8f897bf0' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='type_state_verdict' mangled-name='type_state_verdict' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_verdict'>
-   <parameter type-id='8beaadb4' />
-   <return type-id='48b5725f' />
-  </function-decl>
   <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
    <parameter type-id='dea6f7f7' />
    <return type-id='48b5725f' />
@@ -600,6 +596,10 @@
   </function-decl>
   <function-decl name='type_application_progress' mangled-name='type_application_progress' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_application_progress'>
    <parameter type-id='87a0a83b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='type_state_verdict' mangled-name='type_state_verdict' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_state_verdict'>
+   <parameter type-id='8beaadb4' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk10parse_uuidESt17basic_string_viewIcSt11char_traitsIcEE'>
@@ -1205,6 +1205,7 @@
    <class-decl name='function&lt;hauberk::application_progress()&gt;' visibility='default' is-declaration-only='yes' id='f26e7b8d' />
    <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
    <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
+   <class-decl name='function&lt;long unsigned int()&gt;' visibility='default' is-declaration-only='yes' id='4f835a31' />
    <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
    <class-decl name='function&lt;std::optional&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;(const hauberk::peer&amp;)&gt;' visibility='default' is-declaration-only='yes' id='743f5312' />
    <class-decl name='function&lt;std::vector&lt;hauberk::donor_request, std::allocator&lt;hauberk::donor_request&gt; &gt;(const std::vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='8d4cb3da' />
@@ -1229,7 +1230,6 @@
    <class-decl name='optional&lt;std::variant&lt;hauberk::view, hauberk::policy, hauberk::message, hauberk::filler, hauberk::outcome, hauberk::expiry, hauberk::stream, hauberk::state_request, hauberk::farewell&gt; &gt;' visibility='default' is-declaration-only='yes' id='d1968006' />
    <class-decl name='shared_ptr&lt;const hauberk::config::values&gt;' visibility='default' is-declaration-only='yes' id='8069eca5' />
    <class-decl name='shared_ptr&lt;const hauberk::view&gt;' visibility='default' is-declaration-only='yes' id='e56ddf66' />
-   <class-decl name='shared_ptr&lt;const std::atomic&lt;long unsigned int&gt; &gt;' visibility='default' is-declaration-only='yes' id='05ced687' />
    <class-decl name='shared_ptr&lt;hauberk::service::impl&gt;' visibility='default' is-declaration-only='yes' id='793d17f3' />
    <class-decl name='shared_ptr&lt;void const&gt;' visibility='default' is-declaration-only='yes' id='66b095cf' />
    <class-decl name='span&lt;const hauberk::log_field, 18446744073709551615&gt;' visibility='default' is-declaration-only='yes' id='ed6c9b93' />
@@ -1710,7 +1710,7 @@
      <var-decl name='sum_ns' type-id='9c313c2d' visibility='default' />
     </data-member>
    </class-decl>
-   <class-decl name='host' size-in-bits='3776' is-struct='yes' visibility='default' id='76edbb99'>
+   <class-decl name='host' size-in-bits='3904' is-struct='yes' visibility='default' id='76edbb99'>
     <member-type access='public'>
      <typedef-decl name='state_taker' type-id='6b1e898d' id='6deef2db' />
     </member-type>
@@ -1775,7 +1775,7 @@
      <var-decl name='state' type-id='44dc9477' visibility='default' />
     </data-member>
     <data-member access='public' layout-offset-in-bits='3648'>
-     <var-decl name='generation' type-id='05ced687' visibility='default' />
+     <var-decl name='generation' type-id='4f835a31' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='link_row' size-in-bits='1984' is-struct='yes' visibility='default' id='165faa50'>

@@ -1,9 +1,10 @@
 #include "wsrep/folder/migration.hpp"
 
 #include <algorithm>
+#include <array>
 #include <boost/algorithm/hex.hpp>
-#include <sstream>
 
+#include "base/format.hpp"
 #include "wsrep/folder/grastate_file.hpp"
 #include "wsrep/os/files.hpp"
 
@@ -14,18 +15,12 @@ std::string mark_path(const std::string& folder, const char* name) {
   return folder + "/hauberk." + name + ".gvwstate.dat";
 }
 
-std::vector<std::string> split(const std::string& text, char separator) {
-  std::vector<std::string> parts;
-  std::istringstream from(text);
-  for (std::string part; std::getline(from, part, separator);) parts.push_back(part);
-  return parts;
-}
-
 /// The names are hexadecimal, and a full stop ends them. Empty if the line is damaged.
 std::vector<std::string> parse_members(const std::string& text) {
-  std::vector<std::string> names = split(text.substr(0, text.find('.')), ' ');
+  std::vector<std::string> names;
   try {
-    for (std::string& name : names) name = boost::algorithm::unhex(name);
+    for (const std::string_view name : base::split(std::string_view(text).substr(0, text.find('.')), ' '))
+      names.push_back(boost::algorithm::unhex(std::string(name)));
   } catch (const boost::algorithm::hex_decode_error&) {
     return {};
   }
@@ -46,7 +41,8 @@ void read_comment(const std::string& key, const std::string& value, node_record&
   if (key == "# the other half may lack transactions that these data have") record.has_lone_commits = true;
   if (key == "# before the split") record.whole[name] = static_cast<unsigned>(number);
   if (key == "# servers")
-    for (const std::string& id : split(value, ',')) record.servers.push_back(parse_uuid(id).value_or(uuid()));
+    for (const std::string_view id : base::split(value, ','))
+      record.servers.push_back(parse_uuid(id).value_or(uuid()));
 }
 
 }  // namespace

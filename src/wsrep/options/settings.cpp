@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "base/format.hpp"
 #include "hauberk/config.hpp"
 
 namespace hauberk::wsrep {
@@ -32,13 +33,10 @@ std::string settings_text(const server& from, const cluster_address& to) {
 
 std::vector<std::string> split_names(std::string_view text) {
   std::vector<std::string> all;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find(','), text.size());
-    std::string_view one = text.substr(0, end);
+  for (std::string_view one : base::split(text, ',')) {
     while (!one.empty() && one.front() == ' ') one.remove_prefix(1);
     while (!one.empty() && one.back() == ' ') one.remove_suffix(1);
     if (!one.empty()) all.emplace_back(one);
-    text.remove_prefix(std::min(end + 1, text.size()));
   }
   return all;
 }

@@ -201,7 +201,7 @@ def dump(cluster, _):
         third.freeze()
         first.wait_synced(2)
         ended.commit()
-        overwrite_history(cluster.servers[:2], 8)
+        overwrite_history(cluster.servers[:2], 48)  # a durable group keeps 32 MiB for its index
         goes_on = Transaction(first)
         goes_on.add()
     with load(cluster, first), step("n3 takes a dump while it runs, with fragments of another transaction"):

@@ -11,7 +11,7 @@ from faults import fault
 from steps import demand, step, wait
 
 NEW = "--wsrep-new-cluster"
-WAITS = "This server waits for a server that can certify it"
+WAITS = "This server waits for a server with verified tables"
 
 
 def begin_anew(cluster):

@@ -4,6 +4,7 @@ import re
 import shutil
 import subprocess
 
+import record
 from faults import fault
 from steps import demand, step, wait
 
@@ -172,7 +173,7 @@ def older_tables(cluster, given):
 
 
 @fault("stopped-file-after-crash", "an older grastate.dat does not make the recovery skip the binary log",
-       config="log_bin\nlog_slave_updates=1\ninnodb_flush_log_at_trx_commit=1")
+       options="pc.durable=no", config="log_bin\nlog_slave_updates=1\ninnodb_flush_log_at_trx_commit=1")
 def stopped_file_after_crash(cluster, given):
     first, second, third = cluster.servers
     first.query("CREATE TABLE hauberk.late (a INT PRIMARY KEY)")
@@ -219,7 +220,7 @@ def managed_bootstrap(cluster, given):
         demand("it is there", first.value("SELECT a FROM hauberk.late", sync=True) == "acknowledged")
 
 
-@fault("left-out", "forced without grastate.dat: it applies its file up to DDL, and saves the rest",
+@fault("left-out", "forced without its record: it applies its file up to DDL, and saves the rest",
        options="pc.durable=yes")
 def left_out(cluster, given):
     first, second, _ = cluster.servers
@@ -236,8 +237,10 @@ def left_out(cluster, given):
             one.freeze()
         for one in cluster.servers:
             one.kill()
-    with step("the tool counts its file up to the DDL"):
+    with step("the tool counts all of its file by its record, and else only up to the DDL"):
         (first.folder / "data/grastate.dat").unlink()
+        demand("all counts", position_of(cluster, first, "--recovered", first.recover())[1] >= last)
+        (first.folder / "data" / record.NAME).unlink()
         _, position = position_of(cluster, first, "--recovered", first.recover())
         demand(f"{position} is not {before}", before <= position < last - 1)
     with step("a bootstrap alone gives up nothing"):
