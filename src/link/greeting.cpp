@@ -33,40 +33,48 @@ std::string value_of(const fields& from, std::string_view key) {
   return found->second.empty() ? "empty" : printable(found->second, value_bytes_max);
 }
 
-std::string policy_mismatch(const mesh::hello& here, const mesh::hello& there) {
-  std::string text = policy_difference(here.policy_text, there.policy_text);
-  if (text.empty()) {
-    text = "its digest is " + printable(here.policy_digest, value_bytes_max) + " here and " +
-           printable(there.policy_digest, value_bytes_max) + " there";
-  }
+/// One end of a link, and what a sentence calls it.
+struct link_end {
+  const mesh::hello& hello;
+  std::string place;
+};
+
+std::string policy_mismatch(const link_end& own, const link_end& peer) {
+  std::string text =
+      policy_difference(own.hello.policy_text, peer.hello.policy_text, own.place.c_str(), peer.place.c_str());
+  if (text.empty())
+    text = fmt::format("its digest is {} {} and {} {}", printable(own.hello.policy_digest, value_bytes_max),
+                       own.place, printable(peer.hello.policy_digest, value_bytes_max), peer.place);
   return "policy differs: " + text;
 }
 
 std::string quoted(const std::string& name) { return "'" + printable(name, 255) + "'"; }
 
-std::string group_difference(const mesh::hello& here, const mesh::hello& there) {
-  return "group.name is '" + printable(here.group, 255) + "' here and " + quoted(there.group) + " there";
+std::string group_difference(const link_end& own, const link_end& peer) {
+  return fmt::format("group.name is {} {} and {} {}", quoted(own.hello.group), own.place,
+                     quoted(peer.hello.group), peer.place);
 }
 
-std::string versions_of(const mesh::hello& of) {
-  return std::to_string(of.protocol_min) + " to " + std::to_string(of.protocol_max);
+std::string version_difference(const link_end& own, const link_end& peer) {
+  return fmt::format("protocol versions are {} to {} {} and {} to {} {}: none in common",
+                     own.hello.protocol_min, own.hello.protocol_max, own.place, peer.hello.protocol_min,
+                     peer.hello.protocol_max, peer.place);
 }
 
-std::string version_difference(const mesh::hello& here, const mesh::hello& there) {
-  return "protocol versions are " + versions_of(here) + " here and " + versions_of(there) +
-         " there: none in common";
+std::string plaintext_difference(const link_end& own, const link_end& peer) {
+  return "socket.ssl is required " + (own.hello.permits_plaintext ? peer : own).place +
+         ", and the link is plaintext";
 }
 
-refusal seen_from_both(std::string (*words)(const mesh::hello&, const mesh::hello&), const mesh::hello& mine,
+// The peer's log quotes its text after "the peer says", where "here" could mean either end. So that text has
+// the names.
+refusal seen_from_both(std::string (*words)(const link_end&, const link_end&), const mesh::hello& mine,
                        const mesh::hello& theirs, tls::check failed) {
-  return {errc::refused, words(mine, theirs), words(theirs, mine), failed};
-}
-
-refusal plaintext_refusal(bool by_us) {
-  const std::string here = "socket.ssl is required here, and the link is plaintext";
-  const std::string there = "socket.ssl is required there, and the link is plaintext";
-  constexpr auto failed = tls::check::foreign;
-  return by_us ? refusal{errc::refused, here, there, failed} : refusal{errc::refused, there, here, failed};
+  const auto by_name = [](const mesh::hello& hello) {
+    return link_end{hello, "at " + printable(hello.name, 255)};
+  };
+  return {errc::refused, words({mine, "here"}, {theirs, "there"}), words(by_name(mine), by_name(theirs)),
+          failed};
 }
 
 }  // namespace
@@ -125,8 +133,8 @@ std::optional<refusal> check_hello(const mesh::hello& mine, const mesh::hello& t
   }
   if (theirs.group != mine.group) return seen_from_both(group_difference, mine, theirs, tls::check::group);
   if (through.ours == nullptr) {
-    if (!mine.permits_plaintext) return plaintext_refusal(true);
-    if (!theirs.permits_plaintext) return plaintext_refusal(false);
+    if (!mine.permits_plaintext || !theirs.permits_plaintext)
+      return seen_from_both(plaintext_difference, mine, theirs, tls::check::foreign);
   } else {
     const auto mismatch = [&](std::string_view who) {
       return printable(tls::identity_mismatch(*through.ours, *through.peer, theirs.name, who));

@@ -12,7 +12,7 @@
 
 namespace hauberk::link {
 
-/// Why a hello is not accepted, in the words of this side ("here" is we) and of the other's.
+/// Why a hello is not accepted, for this node's log and for the peer's.
 struct refusal {
   errc code = errc::refused;
   std::string here, there;

@@ -159,6 +159,7 @@ class Reports(GroupTest):
                                "node.name=watcher; node.state_dir=; socket.ssl_ca=foreign/ca.pem;"
                                "socket.ssl_cert=foreign/watcher.pem; socket.ssl_key=foreign/watcher-key.pem")
         monitor.wait(lambda now: kinds(now) == {("no_answer", None)})
+        monitor.wait(lambda now: now["findings"][0]["title"] == "The members refuse this monitor")
         began = time.monotonic()
         monitor.wait(lambda now: len(now["samples"]) >= 10)
         refusals = (self.folder / "0.log").read_text().count("refused a ")

@@ -59,8 +59,11 @@ class Page(GroupTest):
         self.start_all(rate=300)
         monitor = self.watch("--members", "3")
         browser = self.browser
-        browser.wait_for("#verdict", "Primary, all well")
+        browser.wait_for("#verdict", "Running, all well")
         browser.wait_for("#figures", "3 of 3")
+        browser.wait_for("#figures", "LinksEncrypted")
+        self.assertNotIn("view", "".join(browser.texts("#figures")))
+        self.assertIn("Keeper", browser.texts("#words dt"))
         browser.wait_for("#figures", "median; 99% within")
         browser.wait_for("#picture", "AES_128_GCM")
         browser.wait_for("#picture", "µs")
@@ -91,13 +94,13 @@ class Page(GroupTest):
         self.cut((1, 2), (0, 2))
         browser.wait_for("#findings", "db3 is cut off from the primary")
         eventually(lambda: [side.partition(" of ")[0] for side in browser.texts(".side")]
-                   == ["primarydb1, db22", "no quorumdb31"], lambda: browser.texts(".side"))
+                   == ["has the quorumdb1, db22", "no quorumdb31"], lambda: browser.texts(".side"))
         self.assertEqual(browser.texts("#links .badge.well"), ["up"])
         browser.wait_for("#figures", "2 of 3")
         self.look("partition")
 
         self.cut((1, 2), (0, 2), (0, 1))
-        browser.wait_for("#verdict", "Not primary")
+        browser.wait_for("#verdict", "No quorum: writes are stopped")
         eventually(lambda: browser.texts(".side .badge") == ["no quorum"] * 3, lambda: browser.texts(".side"))
         self.look("no-quorum")
 
@@ -105,7 +108,7 @@ class Page(GroupTest):
         monitor.wait(lambda now: kinds(now) == {("certificate", "db3")})
         self.tool("certs", "renew", "db3")
         self.tool("rotate", "--config", "0.cnf", "--leaves")
-        browser.wait_for("#verdict", "Primary, all well")
+        browser.wait_for("#verdict", "Running, all well")
 
         for node in self.nodes.values():
             node.kill()
@@ -121,6 +124,14 @@ class Page(GroupTest):
         monitor.process.kill()
         browser.wait_for("#stale", "The monitor does not answer. This page shows the group as it was at")
         browser.screenshot("stale")
+
+    def test_long_names_stay_distinct(self):
+        self.configure([f"mariadb-production-{i}.database.svc" for i in range(3)])
+        self.start_all()
+        self.watch().wait_well(3)
+        eventually(lambda: len(set(self.browser.texts("#picture .name"))) == 3)
+        self.assertEqual(self.browser.texts("#picture .name")[1], "…n-1.databa…")
+        self.look("long-names")
 
     def test_markup_stays_text(self):
         self.configure(("db1", MARKUP, "db3", "db4", "a-very-long-name" * 8), encrypted=False)

@@ -15,7 +15,7 @@ TEST(Bench, EndsWithOptionsThatANodeTakes) {
   ASSERT_EQ(run.wait_exit(), 0) << run.err();
   EXPECT_THAT(run.err(), testing::HasSubstr("round 9 of 9"));
   const std::string chosen = run.lines().back();
-  EXPECT_THAT(chosen, testing::MatchesRegex("socket.ssl_cipher=TLS_.*; socket.ssl_compression=zstd.*"));
+  EXPECT_THAT(chosen, testing::MatchesRegex("(socket.ssl_cipher=TLS_.*; )?socket.ssl_compression=zstd.*"));
   test_ca ca;
   const node_files files = ca.node("a");
   process node({"node", "--bootstrap", "--options",

@@ -198,8 +198,11 @@ int run_bench(const bench_request& what) {
   measure_all(all, what.seconds);
   const candidate& cipher = best_cipher(all.ciphers);
   const candidate& compression = best_compression(all.compressions, what.line_mbit);
-  const std::string options =
-      "socket.ssl_cipher=" + cipher.name + "; socket.ssl_compression=" + compression.name;
+  // A default that is spelled out would differ from the policy of nodes that leave it unset.
+  std::vector<std::string> changes;
+  if (&cipher != &all.ciphers.front()) changes.push_back("socket.ssl_cipher=" + cipher.name);
+  if (compression.name != "none") changes.push_back("socket.ssl_compression=" + compression.name);
+  const std::string options = base::join(changes, "; ");
   if (what.json) {
     std::cout << nlohmann::ordered_json{{"event", "bench"},
                                         {"message_bytes", what.message_bytes},
@@ -211,8 +214,11 @@ int run_bench(const bench_request& what) {
     return done;
   }
   print_tables(all, what, cipher, compression);
-  std::cout << "Set this at all nodes, or give it to `hauberk rotate` in quotes while they run:\n"
-            << options << '\n';
+  if (changes.empty())
+    std::cout << "The defaults are best on this machine, so there is nothing to set.\n";
+  else
+    std::cout << "Give this to `hauberk rotate` in quotes, and add it to the options of all nodes:\n"
+              << options << '\n';
   return done;
 }
 

@@ -122,7 +122,7 @@ TEST_F(Certificates, AGoodOneWithAWrongGreetingIsToldWhy) {
   says = good_;
   says.group = "other";
   expect_refused(of(good, says), &refusals::group, "group.name is 'test' here and 'other' there",
-                 "group.name is 'other' here and 'test' there");
+                 "group.name is 'test' at db1 and 'other' at ");
   says = good_;
   says.policy_text = "socket.ssl=no\n";
   says.policy_digest = "0";

@@ -103,8 +103,8 @@ TEST(Faces, WhoHasNeitherPolicyIsToldWhatDiffers) {
     EXPECT_TRUE(both.at_dialler.ups.empty() && both.at_listener.ups.empty());
     EXPECT_THAT(both.at_listener.text(),
                 HasSubstr(std::string("a is ") + (stranger_tls ? "new" : "old") + " here and other there"));
-    EXPECT_THAT(both.at_dialler.text(),
-                HasSubstr(std::string("a is other here and ") + (stranger_tls ? "new" : "old") + " there"));
+    EXPECT_THAT(both.at_dialler.text(), HasSubstr(std::string("a is ") + (stranger_tls ? "new" : "old") +
+                                                  " at db2 and other at db1"));
     EXPECT_EQ(both.at_listener.downs[0].failed, tls::check::policy);
   }
 }

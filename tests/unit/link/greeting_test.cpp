@@ -137,14 +137,14 @@ TEST_P(greeting, group_version_and_policy_differences_are_named_on_both_sides) {
   auto other = make("db2");
   other.mine.group = "other";
   auto [dialler, listener] = refused(make("db1"), other);
-  EXPECT_EQ(dialler, "link to db2:4567: the peer says: group.name is 'ledger' here and 'other' there");
+  EXPECT_EQ(dialler, "link to db2:4567: the peer says: group.name is 'other' at db2 and 'ledger' at db1");
   EXPECT_EQ(listener, "link from 10.0.0.1:50000: group.name is 'other' here and 'ledger' there");
 
   other = make("db2");
   other.mine.protocol_min = 3;
   other.mine.protocol_max = 4;
   std::tie(dialler, listener) = refused(make("db1"), other);
-  EXPECT_THAT(dialler, HasSubstr("protocol versions are 1 to 2 here and 3 to 4 there: none in common"));
+  EXPECT_THAT(dialler, HasSubstr("protocol versions are 3 to 4 at db2 and 1 to 2 at db1: none in common"));
   EXPECT_THAT(listener, HasSubstr("protocol versions are 3 to 4 here and 1 to 2 there"));
 
   other = make("db2");
@@ -154,7 +154,7 @@ TEST_P(greeting, group_version_and_policy_differences_are_named_on_both_sides) {
   mine.mine.policy_text += "socket.ssl_rekey=Y\n";
   mine.mine.policy_digest = tls::sha256_hex(mine.mine.policy_text);
   std::tie(dialler, listener) = refused(mine, other);
-  EXPECT_THAT(dialler, HasSubstr("policy differs: socket.ssl_rekey is Y here and X there"));
+  EXPECT_THAT(dialler, HasSubstr("policy differs: socket.ssl_rekey is X at db2 and Y at db1"));
   EXPECT_THAT(listener, HasSubstr("policy differs: socket.ssl_rekey is X here and Y there"));
 }
 
@@ -209,7 +209,7 @@ TEST(greeting_plain, both_sides_must_permit_plaintext) {
   auto strict = node("db2");
   strict.mine.permits_plaintext = false;
   const auto [dialler, listener] = refused(node("db1"), strict);
-  EXPECT_THAT(dialler, HasSubstr("socket.ssl is required there"));
+  EXPECT_THAT(dialler, HasSubstr("socket.ssl is required at db2"));
   EXPECT_THAT(listener, HasSubstr("socket.ssl is required here"));
 }
 

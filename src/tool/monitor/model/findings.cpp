@@ -86,10 +86,13 @@ class examination {
     for (const contact& each : now_.contacts)
       if (!each.problem.empty() && reasons.size() < causes_max)
         reasons.push_back(each.address + ": " + each.problem + ".");
+    if (std::ranges::any_of(now_.contacts, &contact::is_refused))
+      return add_outage(severity::critical, "no_answer", "", "The members refuse this monitor",
+                        "At least one node runs, and the group may be well. " + base::join(reasons, " "),
+                        "Run `hauberk doctor` with the monitor's options, and correct what it reports.");
     add_outage(severity::critical, "no_answer", "", "No member answers",
                "The group is down, or cannot be reached from this machine. " + base::join(reasons, " "),
-               "Check that the members run, and the network between them and the monitor. If they refuse the "
-               "monitor, run `hauberk doctor` with the monitor's options.");
+               "Check that the members run, and the network between them and the monitor.");
   }
 
   void add_no_quorum() {
@@ -111,8 +114,10 @@ class examination {
     if (!unreachable.empty()) detail += "No answer came from " + unreachable + ". ";
     detail += is_all_known ? "Nothing can be committed."
                            : "Nothing can be committed, unless members that did not answer have a quorum.";
-    add_outage(severity::critical, "no_quorum", "", "No member that answers has a quorum", detail,
-               advice_without_quorum());
+    add_outage(severity::critical, "no_quorum", "",
+               is_all_known ? "No quorum: writes are stopped"
+                            : "No quorum among the members that answer: their writes are stopped",
+               detail, advice_without_quorum());
   }
 
   // A node that is still starting takes no SQL, and knows best what it lacks.
@@ -342,7 +347,8 @@ class examination {
       else if (now_.primaries() == 0)  // else it has a finding as a member
         add_outage(severity::warning, "keeper_away", keeper.name, "The keeper " + keeper.name + " is away",
                    "Durable commits need a majority of the keepers, and it still counts as one.",
-                   "Start it. If it is gone for good, evict it, or add another node, which takes its place.");
+                   "Start it. If it is gone for good, force the group: without a quorum no node can be "
+                   "evicted or added.");
     }
   }
 

@@ -94,6 +94,7 @@ void poller::collect(target& asked) {
     asked.known.last = std::make_shared<const reading>(std::move(*done.answer));
     asked.known.is_fresh = true;
     asked.known.problem.clear();
+    asked.known.is_refused = false;
     asked.useful_at = clock::now();
     asked.pause = 0s;
     return;
@@ -101,8 +102,9 @@ void poller::collect(target& asked) {
   asked.known.last = nullptr;
   asked.known.problem = done.answer.error().text;
   clean(asked.known.problem);
-  const auto longest =
-      done.answer.error().code == errc::timed_out ? pause_after_timeout_max : pause_after_refusal_max;
+  const std::error_code cause = done.answer.error().code;
+  asked.known.is_refused = done.was_connected && (cause == errc::refused || cause == errc::bad_certificate);
+  const auto longest = cause == errc::timed_out ? pause_after_timeout_max : pause_after_refusal_max;
   asked.pause = done.was_connected ? std::clamp(2 * asked.pause, 1s, longest) : 0s;
   asked.not_before = clock::now() + asked.pause;
 }

@@ -40,11 +40,12 @@ using reading_ptr = std::shared_ptr<const reading>;
 /// An address that the monitor asks.
 struct contact {
   std::string address;
-  std::string name;       ///< of the member there; empty = not known
-  bool is_peer = false;   ///< it is in gmcast.peers or --peer
-  reading_ptr last;       ///< null = the last request has failed, or there was none
-  bool is_fresh = false;  ///< `last` came in this round
-  std::string problem;    ///< why the last request has failed
+  std::string name;         ///< of the member there; empty = not known
+  bool is_peer = false;     ///< it is in gmcast.peers or --peer
+  reading_ptr last;         ///< null = the last request has failed, or there was none
+  bool is_fresh = false;    ///< `last` came in this round
+  std::string problem;      ///< why the last request has failed
+  bool is_refused = false;  ///< a node has answered, and does not accept this tool
 };
 
 /// Members that reach each other. A group in good order has one side, and a partition has more.

@@ -12,19 +12,20 @@ using wire::change_kind;
 
 constexpr std::size_t samples_max = 600, changes_max = 50;
 
-/// The member's own position, unless it is catching up.
-std::optional<position_t> position_of(const reading& from) {
+/// The messages that the member has delivered, if it keeps up with its group. Positions would also count
+/// views and fillers.
+std::optional<std::uint64_t> messages_of(const reading& from) {
   const mesh::member_report* self = from.find(from.said.name);
-  if (!from.is_primary() || self == nullptr || !self->state || self->state->is_catching_up)
-    return std::nullopt;
-  return from.said.report ? from.said.report->committed : self->state->position;
+  if (!from.is_primary() || self == nullptr || !self->state || !from.said.report) return std::nullopt;
+  const bool keeps_up = !self->state->is_catching_up && self->state->backlog_bytes == 0;
+  return keeps_up && !self->state->is_arbitrator ? std::optional(from.said.report->delivered_messages)
+                                                 : std::nullopt;
 }
 
 std::optional<double> rate_between(const reading& before, const reading& after) {
-  const auto first = position_of(before), last = position_of(after);
+  const auto first = messages_of(before), last = messages_of(after);
   const double seconds = std::chrono::duration<double>(after.received - before.received).count();
   if (!first || !last || *last < *first || seconds <= 0) return std::nullopt;
-  if (before.said.last.group->history != after.said.last.group->history) return std::nullopt;
   return static_cast<double>(*last - *first) / seconds;
 }
 

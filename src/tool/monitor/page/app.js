@@ -51,7 +51,7 @@ function showStatus() {
 
 function showFreshness() {
   const ageMs = Date.now() - takenAt;
-  const isStale = status ? ageMs > 2 * status.interval_ms + 4000 : hasFailed;
+  const isStale = hasFailed || (status !== null && ageMs > 2 * status.interval_ms + 4000);
   document.body.classList.toggle("stale", isStale);
   byId("stale").hidden = !isStale;
   const cause = hasFailed ? "The monitor does not answer." : "The monitor has no newer data.";

@@ -29,5 +29,22 @@ export function date(milliseconds) {
 
 export const clock = (milliseconds) => new Date(milliseconds).toTimeString().slice(0, 8);
 
-export const shortened = (name, length) =>
-  [...name].length > length ? `${[...name].slice(0, length - 1).join("")}…` : name;
+function commonLength(texts) {
+  const differing = texts[0].findIndex((letter, i) => texts.some((text) => text[i] !== letter));
+  return differing < 0 ? texts[0].length : differing;
+}
+
+// Names often differ only in their middle or at their end, so each keeps the part in which they begin to differ.
+export function shortened(names, length) {
+  const letters = names.map((name) => [...name]);
+  const long = letters.filter((name) => name.length > length);
+  const start = long.length < 2 ? 0 : Math.max(0, commonLength(long) - 2);
+  const short = letters.map((name) => {
+    if (name.length <= length) return name.join("");
+    const from = Math.min(start, name.length - length + 1);
+    const kept = name.slice(from, from + length - 1);
+    return `${from > 0 ? "…" : ""}${kept.join("")}${from + kept.length < name.length ? "…" : ""}`;
+  });
+  const isAmbiguous = (name) => short.indexOf(name) !== short.lastIndexOf(name);
+  return short.map((name, i) => (isAmbiguous(name) ? `${name} (${i + 1})` : name));
+}

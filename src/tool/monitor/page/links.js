@@ -31,15 +31,14 @@ function edge(link, from, to, size) {
   return { line, label };
 }
 
-function node(member, at, radius, nameLength) {
+function node(member, at, radius, label) {
   const [tone, word] = stateOf(member);
   const mark = { well: member.leader ? "★" : "✓", warning: "!", critical: "✕", unknown: "?" }[tone];
   return svg("g", { class: `node ${tone}` },
     svg("title", {}, `${member.name}: ${word}${member.leader ? ", leader" : ""}`),
     svg("circle", { cx: at.x, cy: at.y, r: radius }),
     radius > 9 && svg("text", { class: "mark", x: at.x, y: at.y + 5 }, mark),
-    svg("text", { class: "name", x: at.x, y: at.y + (at.isAbove ? -radius - 7 : radius + 16) },
-      format.shortened(member.name, nameLength)));
+    svg("text", { class: "name", x: at.x, y: at.y + (at.isAbove ? -radius - 7 : radius + 16) }, label));
 }
 
 export function linkPicture(status, width) {
@@ -60,9 +59,10 @@ export function linkPicture(status, width) {
   const edges = status.links.map((link) => edge(link, places.get(link.from), places.get(link.to), size));
   const up = status.links.filter((link) => link.state === "up").length;
   const radius = size <= 9 ? 15 : 6;
+  const labels = format.shortened(status.members.map((member) => member.name), size <= 9 ? 11 : 6);
   return svg("svg", { width, height: reach + 2 * margin, role: "img", "aria-label": `${up} of ${edges.length} links are up` },
     edges.map((each) => each.line), edges.map((each) => each.label),
-    status.members.map((member) => node(member, places.get(member.name), radius, size <= 9 ? 11 : 6)));
+    status.members.map((member, i) => node(member, places.get(member.name), radius, labels[i])));
 }
 
 const COLUMNS = [

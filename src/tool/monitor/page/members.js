@@ -62,6 +62,6 @@ export function memberTable(status) {
 
 export const sideList = (status) => status.sides.map((side) =>
   html("div", { class: "side" },
-    side.primary ? badge("well", "primary") : badge("critical", "no quorum"),
+    side.primary ? badge("well", "has the quorum") : badge("critical", "no quorum"),
     html("bdi", { class: "name" }, side.members.join(", ")),
-    muted(`${side.weight} of ${side.view_weight} votes in view ${side.view}, as ${side.reported_by} reports`)));
+    muted(`${side.weight} of ${side.view_weight} votes, as ${side.reported_by} reports`)));

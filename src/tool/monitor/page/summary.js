@@ -5,12 +5,12 @@ import { expiry } from "./members.js";
 
 // Returns a tone and a few words.
 export function verdictOf(status) {
-  if (status.primary === null) return ["critical", "No member answers"];
-  if (!status.primary) return ["critical", "Not primary"];
-  if (status.sides.filter((side) => side.primary).length > 1) return ["critical", "More than one primary"];
+  if (status.primary === null) return ["critical", status.findings[0]?.title ?? "No member answers"];
+  if (!status.primary) return ["critical", "No quorum: writes are stopped"];
+  if (status.sides.filter((side) => side.primary).length > 1) return ["critical", "Split brain: two parts take writes"];
   const problems = status.findings.filter((finding) => finding.severity !== "notice").length;
-  if (problems === 0) return ["well", "Primary, all well"];
-  return [status.health, `Primary, ${problems} problem${problems === 1 ? "" : "s"}`];
+  if (problems === 0) return ["well", "Running, all well"];
+  return [status.health, `Running, ${problems} problem${problems === 1 ? "" : "s"}`];
 }
 
 const withCode = (text) =>
@@ -31,12 +31,20 @@ export function findingList(status) {
 const figure = (title, value, note) => html("div", { class: "card figure" },
   html("h2", {}, title), html("p", { class: "value" }, value), html("p", { class: "muted" }, note));
 
-function certificateFigure(status) {
+function nextExpiry(status) {
   const owners = [...status.members, { name: "the CA", certificate: status.ca }].filter((each) => each.certificate);
-  if (owners.length === 0) return figure("Next certificate expires", "–", "none is known");
+  if (owners.length === 0) return "no certificate is known";
   const { name, certificate } = owners.reduce((a, b) => (b.certificate.not_after < a.certificate.not_after ? b : a));
-  return figure("Next certificate expires", expiry(certificate, status.time_ms),
-    `${name}, on ${format.date(certificate.not_after * 1000)}`);
+  const left = expiry(certificate, status.time_ms);
+  return `the certificate of ${name} ${left === "expired" ? "has expired" : `expires ${left}`}`;
+}
+
+function encryptionFigure(status) {
+  const known = status.links.filter((link) => link.protection);
+  const encrypted = known.filter((link) => link.encrypted).length;
+  if (known.length === 0) return figure("Links", "–", `no link is known; ${nextExpiry(status)}`);
+  if (encrypted === 0) return figure("Links", "Not encrypted", "anybody on the network can read them");
+  return figure("Links", encrypted === known.length ? "Encrypted" : "Partly encrypted", nextExpiry(status));
 }
 
 export function figureList(status) {
@@ -46,14 +54,14 @@ export function figureList(status) {
   const [rate, median] = [last.commits_per_second ?? null, last.latency_median_seconds ?? null];
   return [
     status.primary
-      ? figure("Members", `${status.sides[0].members.length} of ${expected}`, `view ${status.sides[0].view}${leader ? `, led by ${leader.name}` : ""}`)
+      ? figure("Members", `${status.sides[0].members.length} of ${expected}`, leader ? `led by ${leader.name}` : "electing a leader")
       : figure("Members", "–", `${status.members.filter((member) => member.answers).length} answering the monitor`),
     figure("Commits per second", rate === null ? "–" : format.count(rate),
-      status.position === null ? "unknown" : `position ${status.position.toLocaleString("en-US")}${status.durable ? ", durable" : ""}`),
+      status.durable === null ? "unknown" : status.durable ? "each is on the disks of a quorum" : "kept in memory only"),
     median === null
       ? figure("Commit latency", "–", rate === 0 ? "no commits now" : "none is reported")
       : figure("Commit latency", format.latency(median), `median; 99% within ${format.latency(last.latency_99_seconds)}`),
-    certificateFigure(status),
+    encryptionFigure(status),
   ];
 }
 
