@@ -13,7 +13,7 @@ file(GLOB model CONFIGURE_DEPENDS monitor/model/*.cpp)  # `status` and `doctor` 
 list(APPEND sources ${model})
 # `position` foretells what a server makes of its folder, and `doctor` of its options, so they run the provider's rules.
 set(folder_rules folder/verdict.cpp folder/folder_facts.cpp folder/migration.cpp folder/record_file.cpp
-  folder/grastate_file.cpp folder/statement_file.cpp folder/hashed_file.cpp os/files.cpp certify/key_path.cpp
+  folder/grastate_file.cpp folder/statement_file.cpp folder/hashed_file.cpp folder/galera_cache.cpp os/files.cpp certify/key_path.cpp
   server/configuration.cpp)
 list(TRANSFORM folder_rules PREPEND ../wsrep/)
 set_source_files_properties(${folder_rules} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

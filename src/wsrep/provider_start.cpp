@@ -50,7 +50,7 @@ void report(const server& host, const data_verdict& verdict) {
   if (verdict.is == data_verdict::kind::unverified)
     host.log(verdict.because == cause::foreign_commits ? log_level::error : log_level::warning,
              "the tables of this server are unverified: " + verdict.reason() +
-                 ". An SST replaces them, unless you bootstrap here");
+                 ". Unless an operator chooses them, an SST replaces them");
   else if (verdict.because == cause::binary_log_ahead)
     host.log(log_level::warning, verdict.reason() + ". This server takes an SST unless no other has more");
   else if (verdict.is == data_verdict::kind::empty && verdict.because != cause::none &&

@@ -78,7 +78,7 @@ def check_option_line(server):
 
 def check_saved_state(server, history, position, is_safe):
     text = (server.folder / "data/grastate.dat").read_text()
-    form = rf"# GALERA saved state\nversion: 2\.1\nuuid: +{history}\nseqno: +{position}\nsafe_to_bootstrap: {int(is_safe)}\n(# written by Hauberk\n)?"
+    form = rf"# GALERA saved state\nversion: 2\.1\nuuid: +{history}\nseqno: +{position}\nsafe_to_bootstrap: {int(is_safe)}\n(#.*\n){{0,2}}"
     demand(f"grastate.dat of {server.name} is like /{form}/:\n{text}", re.fullmatch(form, text))
 
 

@@ -63,6 +63,7 @@ class Page(GroupTest):
         browser.wait_for("#figures", "3 of 3")
         browser.wait_for("#figures", "LinksEncrypted")
         self.assertNotIn("view", "".join(browser.texts("#figures")))
+        browser.evaluate("document.querySelector('#words summary').click()")
         self.assertIn("Keeper", browser.texts("#words dt"))
         browser.wait_for("#figures", "median; 99% within")
         browser.wait_for("#picture", "AES_128_GCM")

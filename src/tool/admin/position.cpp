@@ -149,6 +149,9 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
 
 std::string obstacle_to_position(const server_folder& server, bool knows_tables) {
   const wsrep::data_verdict& verdict = server.verdict();
+  if (verdict.because == wsrep::data_verdict::cause::from_galera)
+    return verdict.reason() +
+           ", so no history file counts. Compare the servers by what mariadbd --wsrep-recover prints";
   const bool has_reason = verdict.because != wsrep::data_verdict::cause::none;
   if (verdict.is == wsrep::data_verdict::kind::empty && (knows_tables || has_reason))
     return "this server has no data of the cluster: " +

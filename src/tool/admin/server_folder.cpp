@@ -9,6 +9,7 @@
 #include "wsrep/certify/cut_change.hpp"
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_facts.hpp"
+#include "wsrep/folder/galera_cache.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -28,6 +29,10 @@ server_folder::server_folder(const config& options, const std::optional<recovere
       wsrep::read_folder_facts(folder, folder + "/" + *options.get("node.state_file"), tables);
   facts.is_bootstrap = is_bootstrap;
   if (is_bootstrap && facts.state) facts.state->is_safe_to_bootstrap = true;
+  const wsrep::galera_cache cache(folder, {{"gcache.dir", *options.get("gcache.dir")}});
+  if (facts.state && !facts.state->is_own && cache.exists())
+    facts.galera_last_transaction =
+        cache.last_transaction({facts.state->history.value_or(uuid()), facts.state->seqno.value_or(0)});
   verdict_ = wsrep::judge_data(facts);
   record_ = facts.record.value_or(wsrep::node_record());
   checkpoint_at_ = wsrep::checkpoint_file(folder).load().value_or(wsrep::wire::Checkpoint()).position();

@@ -218,7 +218,9 @@ void examine_history(const config::values& values, report& into) {
 // Without the position of the tables, only what the other files show is found.
 void examine_data_folder(const config& options, report& into) {
   const wsrep::data_verdict verdict = server_folder(options, std::nullopt, false).verdict();
-  if (verdict.is != wsrep::data_verdict::kind::unverified) return;
+  if (verdict.is != wsrep::data_verdict::kind::unverified)
+    return into.add_remark(
+        "the position of the tables was not checked: `hauberk position --recovered` does that");
   into.add(report::here, {grade::warning, "data directory", "files that fit together", verdict.reason(),
                           "put the right files back, or let this server take an SST at its next start",
                           "the tables of this server are unverified"});

@@ -39,7 +39,7 @@ std::optional<data_verdict> data_folder::start(folder_facts facts, bool is_resto
   if (facts.is_migrated && !migrate(facts, first_generation)) return std::nullopt;
   if (facts.record) remove_old_marks(host_.folder);
   const data_verdict verdict = judge_data(facts);
-  if (!verdict.does_record_fit && !is_restore && !withdraw_consent(facts)) return std::nullopt;
+  if (!is_restore && !withdraw_consent(facts, verdict)) return std::nullopt;
 
   const std::lock_guard hold(mutex_);
   const bool has_current_record =
@@ -63,14 +63,16 @@ bool data_folder::migrate(folder_facts& facts, std::uint64_t generation) {
 
 // The last server to stop writes safe_to_bootstrap: 1 itself. Beside other tables that must not pass for the
 // choice of an operator, which overrules all checks.
-bool data_folder::withdraw_consent(folder_facts& facts) {
-  if (!facts.record || !facts.record->rest || !std::exchange(facts.record->rest->was_last, false))
-    return true;
-  if (!facts.state || !facts.state->is_own || !std::exchange(facts.state->is_safe_to_bootstrap, false))
-    return true;
+bool data_folder::withdraw_consent(folder_facts& facts, const data_verdict& verdict) {
+  const bool is_trusted =
+      verdict.is == data_verdict::kind::verified || verdict.is == data_verdict::kind::interrupted;
+  if (is_trusted || !facts.state || !std::exchange(facts.state->has_stopped_last, false)) return true;
+  facts.state->is_safe_to_bootstrap = false;
+  // Nothing else would keep these tables unverified.
+  if (verdict.because == data_verdict::cause::grastate_of_other_stop) facts.state->history = uuid();
   host_.log(log_level::warning,
             "this server wrote safe_to_bootstrap: 1 to grastate.dat for other tables, and now sets it to 0");
-  return write(*facts.state) && write(*facts.record);
+  return write(*facts.state);
 }
 
 // Options may put the first two elsewhere.

@@ -108,7 +108,7 @@ class data_folder final : private folder_disk {
 
  private:
   [[nodiscard]] bool migrate(folder_facts& facts, std::uint64_t generation);
-  [[nodiscard]] bool withdraw_consent(folder_facts& facts);
+  [[nodiscard]] bool withdraw_consent(folder_facts& facts, const data_verdict& verdict);
   bool note_write(bool is_done, const std::string& path) const;
   [[nodiscard]] std::optional<std::string> unreadable_database() const;
   [[nodiscard]] std::optional<std::string> unreadable_table() const;

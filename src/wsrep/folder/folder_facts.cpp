@@ -32,6 +32,8 @@ folder_facts read_folder_facts(const std::string& folder, const std::string& sta
     facts.record = read_old_record(folder);
     facts.is_migrated = facts.record.has_value();
     facts.is_record_damaged = false;
+    const bool has_stopped = facts.record && facts.record->rest && facts.record->rest->is_stop;
+    if (facts.state) facts.state->has_stopped_last = has_stopped && facts.state->is_safe_to_bootstrap;
   }
   facts.has_statement =
       facts.record && facts.record->open && statement_file(folder).load(facts.record->open->at);

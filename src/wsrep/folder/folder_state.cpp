@@ -25,6 +25,7 @@ bool folder_state::start(const folder_facts& facts, const data_verdict& verdict,
   here_ = verdict.position;
   written_grastate_ = facts.state;
   is_safe_to_bootstrap_ = facts.state && facts.state->is_safe_to_bootstrap;
+  has_stopped_last_ = facts.state && facts.state->has_stopped_last;
   is_unplaced_ = !here_ && verdict.is != data_kind::empty;
   is_apart_ = here_ && verdict.is != data_kind::verified;
   if (facts.record && verdict.is != data_kind::empty) adopt(*facts.record);
@@ -133,7 +134,9 @@ node_record folder_state::record_to_write() {
 // that position, and tables that need the record to go on get no UUID.
 grastate folder_state::grastate_for(const node_record& record) const {
   if (record.abandoned != abandonment::none) return {.history = uuid()};
-  grastate state{.history = record.history, .is_safe_to_bootstrap = is_safe_to_bootstrap_};
+  grastate state{.history = record.history,
+                 .is_safe_to_bootstrap = is_safe_to_bootstrap_,
+                 .has_stopped_last = is_safe_to_bootstrap_ && has_stopped_last_};
   if (!record.rest || !record.rest->is_stop) return state;
   if (record.is_needed_to_go_on())
     state.history = uuid();
@@ -162,14 +165,17 @@ bool folder_state::write(const grastate& state) {
   return true;
 }
 
-// A sound record beside a grastate.dat without a UUID would look like an operator's request for an SST.
+// The record goes first, unless a crash in between would then leave files that do not fit: a sound record
+// beside a grastate.dat without a UUID, or a later one beside the grastate.dat of the last server's stop.
 bool folder_state::save() {
   if (now_.history.is_nil() && now_.abandoned == abandonment::none) return true;
   const node_record record = record_to_write();
   const grastate state = grastate_for(record);
   const bool lacks_uuid = !written_grastate_ || written_grastate_->history.value_or(uuid()).is_nil();
   const bool is_sound = !record.history.is_nil() && !record.is_in_doubt;
-  return lacks_uuid && is_sound ? write(state) && write(record) : write(record) && write(state);
+  const bool ends_last_stop = written_grastate_ && written_grastate_->has_stopped_last && !state.seqno;
+  return (lacks_uuid && is_sound) || ends_last_stop ? write(state) && write(record)
+                                                    : write(record) && write(state);
 }
 
 // ---- the way in ----
@@ -481,11 +487,10 @@ bool folder_state::stop(position_t at, position_t last_message, bool is_last) {
   if (!has_data()) return true;
   here_ = recovered_position{now_.history, at};
   if (!disk_.sync()) return false;
-  is_safe_to_bootstrap_ = is_last && at >= last_message;  // the 1 overrides every check
+  has_stopped_last_ = is_safe_to_bootstrap_ = is_last && at >= last_message;  // the 1 overrides every check
   now_.rest = {.tables = reached_.history == now_.history ? std::max(at, reached_.position) : at,
                .last_message = std::min(at, last_message),
-               .is_stop = true,
-               .was_last = is_safe_to_bootstrap_};
+               .is_stop = true};
   now_.lowest = now_.rest->last_message;
   has_view_ = false;
   return save();

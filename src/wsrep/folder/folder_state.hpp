@@ -219,7 +219,7 @@ class folder_state {
   std::optional<table_before> cut_table_;
   table_effect presumed_ = table_effect::unknown;
   unsigned ddl_cleanups_ = 0;
-  bool is_safe_to_bootstrap_ = false;
+  bool is_safe_to_bootstrap_ = false, has_stopped_last_ = false;  // see `grastate`
   bool may_have_earlier_parts_ = false;
   bool has_view_ = false;  // the tables have one of this run
   bool is_apart_ = false;

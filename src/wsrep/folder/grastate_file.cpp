@@ -12,6 +12,7 @@ namespace hauberk::wsrep {
 namespace {
 
 constexpr const char* own_comment = "# written by Hauberk";
+constexpr const char* last_comment = "# stopped last";
 constexpr const char* consent_key = "safe_to_bootstrap";
 
 std::string trimmed(const std::string& text) {
@@ -57,6 +58,7 @@ std::optional<grastate> grastate_file::load() const {
     if (key == "seqno") state.seqno = parse_seqno(value);
     if (key == consent_key) state.is_safe_to_bootstrap = value == "1";
     if (key == own_comment) state.is_own = true;
+    if (key == last_comment) state.has_stopped_last = true;
   }
   return state;
 }
@@ -69,10 +71,11 @@ bool grastate_file::has_overruled_consent() const {
 // In place, since the text fits one sector.
 bool grastate_file::save(const grastate& state) const {
   return os::write_file(
-      path_, fmt::format("# GALERA saved state\nversion: 2.1\nuuid:    {}\nseqno:   {}\n{}: {:d}\n{}\n",
-                         to_string(state.history.value_or(uuid())),
-                         state.seqno ? std::to_string(*state.seqno) : "-1", consent_key,
-                         state.is_safe_to_bootstrap, own_comment));
+      path_,
+      fmt::format("# GALERA saved state\nversion: 2.1\nuuid:    {}\nseqno:   {}\n{}: {:d}\n{}\n{}",
+                  to_string(state.history.value_or(uuid())),
+                  state.seqno ? std::to_string(*state.seqno) : "-1", consent_key, state.is_safe_to_bootstrap,
+                  own_comment, state.has_stopped_last ? last_comment + std::string("\n") : ""));
 }
 
 }  // namespace hauberk::wsrep

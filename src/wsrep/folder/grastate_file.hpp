@@ -17,6 +17,8 @@ struct grastate {
   bool is_safe_to_bootstrap = false;
   /// The file has this provider's comment line, which Galera drops when it writes.
   bool is_own = true;
+  /// A second comment says that the provider has written `safe_to_bootstrap: 1`, at the last server's stop.
+  bool has_stopped_last = false;
 
   bool operator==(const grastate&) const = default;
 };

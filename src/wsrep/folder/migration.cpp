@@ -77,8 +77,7 @@ std::optional<node_record> read_old_record(const std::string& folder) {
   // The first releases wrote the last message as the seqno, and their tables may end before it.
   const position_t tables = number_in("# tables").value_or(*state.seqno);
   const bool is_stop = lines.contains("# stopped");
-  record.rest = {tables, number_in("# last message").value_or(is_stop ? tables : *state.seqno), is_stop,
-                 is_stop && state.is_safe_to_bootstrap};
+  record.rest = {tables, number_in("# last message").value_or(is_stop ? tables : *state.seqno), is_stop};
   record.is_backup = record.is_backup || !is_stop;
   return record;
 }

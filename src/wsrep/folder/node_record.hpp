@@ -81,8 +81,7 @@ struct rest_point {
   position_t tables = 0;
   /// Only views lie between this and `tables`. The server joins with it, so equal data claim the same.
   position_t last_message = 0;
-  bool is_stop = false;   ///< the server was stopped in order, and has not started since
-  bool was_last = false;  ///< at that stop the provider wrote `safe_to_bootstrap: 1`
+  bool is_stop = false;  ///< the server was stopped in order, and has not started since
 
   bool operator==(const rest_point&) const = default;
 };

@@ -27,11 +27,10 @@ void encode(const rest_point& rest, wire::Record::Rest& into) {
   into.set_tables(rest.tables);
   into.set_last_message(rest.last_message);
   into.set_is_stop(rest.is_stop);
-  into.set_was_last(rest.was_last);
 }
 
 rest_point decode(const wire::Record::Rest& from) {
-  return {from.tables(), from.last_message(), from.is_stop(), from.was_last()};
+  return {from.tables(), from.last_message(), from.is_stop()};
 }
 
 void encode(const table_before& before, wire::Record::Table& into) {

@@ -77,12 +77,19 @@ place place_of(const recovered_position& tables, const node_record& record) {
   return record.is_backup ? place::running : place::before_record;
 }
 
+/// The last server's grastate.dat allows a bootstrap, so it has to be of the same stop as the record.
+bool is_consent_of_other_stop(const folder_facts& facts, const node_record& record) {
+  if (!facts.state || !facts.state->has_stopped_last || !facts.state->seqno) return false;
+  return facts.state->history != record.history || !record.rest || facts.state->seqno != record.rest->tables;
+}
+
 cause find_mismatch(const folder_facts& facts, const node_record& record, place tables) {
   const bool has_crashed = !record.rest || !record.rest->is_stop;
   const bool may_be_replaced_by_galera = !facts.state || !facts.state->is_own;
   if (tables == place::after_stop && may_be_replaced_by_galera) return cause::foreign_commits;
   if (!is_current(record.generation, facts.noted_generation)) return cause::record_outdated;
   if (tables == place::after_stop || tables == place::before_record) return cause::other_tables;
+  if (is_consent_of_other_stop(facts, record)) return cause::grastate_of_other_stop;
   if (record.is_unverified) return cause::earlier_start;
   if (record.open && !record.open->is_over && !facts.has_statement) return cause::statement_missing;
   // After a crash no position shows whether Galera has run. A doubt costs an SST in any case.
@@ -161,6 +168,8 @@ std::string data_verdict::reason() const {
              "have may have been acknowledged";
     case cause::grastate_missing:
       return "grastate.dat is missing, or names no cluster";
+    case cause::grastate_of_other_stop:
+      return "grastate.dat was written at another stop than the other files, as after a partial restore";
     case cause::record_missing:
       return "hauberk.record.gvwstate.dat is missing, and grastate.dat does not have the position of the "
              "tables";

@@ -59,6 +59,7 @@ struct data_verdict {
     // unverified
     foreign_commits,
     grastate_missing,
+    grastate_of_other_stop,
     record_missing,
     record_damaged,
     record_outdated,

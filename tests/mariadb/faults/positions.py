@@ -95,6 +95,42 @@ def position_file(cluster, given):
         demand("it has the rows", count(third) == 5 and cluster.full_copies() == copies + 1)
 
 
+@fault("own-consent", "the last server's own safe_to_bootstrap: 1 does not choose older tables")
+def own_consent(cluster, _):
+    first, _, third = cluster.servers
+    data, older = third.folder / "data", third.folder / "older"
+    first.query("CREATE TABLE hauberk.plain (v INT)")
+    count(third)
+    third.stop()
+    subprocess.run(["cp", "-a", data, older], check=True)
+    third.start()
+    cluster.wait_synced()
+    third.query("INSERT INTO hauberk.plain VALUES (1)")
+    for one in cluster.servers:
+        one.stop()
+    consent = (data / "grastate.dat").read_text()
+    for has_record in (True, False):
+        with step(f"n3 gets an older folder {'with' if has_record else 'without'} its record"):
+            shutil.rmtree(data)
+            subprocess.run(["cp", "-a", older, data], check=True)
+            (data / "grastate.dat").write_text(consent)
+            for path in [] if has_record else data.glob("hauberk.*"):
+                path.unlink()
+            for _ in range(2):
+                known = len(third.log())
+                third.start("--wsrep-new-cluster")
+                third.wait_end()
+                demand("it refuses", "the bootstrap is refused" in third.log()[known:])
+    with step("the operator's own 1 counts"):
+        path = data / "grastate.dat"
+        path.write_text(path.read_text().replace("safe_to_bootstrap: 0", "safe_to_bootstrap: 1"))
+        third.start("--wsrep-new-cluster")
+        third.wait_synced(1)
+        cluster.servers[0].start()
+        cluster.servers[1].start()
+        cluster.wait_synced(120)
+
+
 @fault("restore-in-wait", "older tables are restored at a server that waits for the others: it gets all rows")
 def restore_in_wait(cluster, given):
     first, _, third = cluster.servers

@@ -403,6 +403,15 @@ TEST_F(FolderState, unverified_tables_change_no_file_until_they_are_opened) {
   EXPECT_TRUE(start(22).is_unverified());
 }
 
+TEST_F(FolderState, the_last_servers_grastate_dat_goes_before_its_record_moves_on) {
+  ASSERT_TRUE(run().stop(22, 20, true));
+  EXPECT_EQ(file.load(), (grastate{line, 22, true, true, true}));
+  folder_state founder = start(22);
+  calls.clear();
+  ASSERT_TRUE(founder.rest(20));
+  EXPECT_THAT(calls, testing::ElementsAre("sync", "write grastate.dat", "write"));
+}
+
 TEST_F(FolderState, a_stop_in_doubt_gives_galera_no_position) {
   folder_state state = run();
   ASSERT_TRUE(state.set_apart(true) && state.stop(9, 9, false));

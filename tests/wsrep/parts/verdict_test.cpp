@@ -90,6 +90,16 @@ TEST(Verdict, beside_a_record_the_seqno_does_not_count) {
   EXPECT_EQ(verdict_of(crashed(), [](auto& facts) { facts.state->seqno = 5; }), verified);
 }
 
+TEST(Verdict, the_last_servers_grastate_dat_has_to_be_of_the_same_stop) {
+  folder_facts last = stopped();
+  last.state = {history, 30, true, true, true};
+  EXPECT_EQ(verdict_of(last, [](auto&) {}), verified);
+  const auto of_other_stop = unverified(data_cause::grastate_of_other_stop);
+  EXPECT_EQ(verdict_of(last, [](auto& facts) { facts.state->seqno = 70; }), of_other_stop);
+  EXPECT_EQ(verdict_of(last, [](auto& facts) { facts.state->history = other_history; }), of_other_stop);
+  EXPECT_EQ(verdict_of(last, [](auto& facts) { facts.record->rest.reset(); }), of_other_stop);
+}
+
 TEST(Verdict, galera_may_have_run_where_grastate_dat_is_not_ours) {
   folder_facts replaced = crashed();
   replaced.state = {history, 30, true, false};
