@@ -12,6 +12,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -265,8 +266,7 @@ class async_group {
       : on_(std::move(on)), seat_(std::make_shared<group>(std::move(seat))) {}
 
   [[nodiscard]] executor_type get_executor() const noexcept { return on_; }
-  /// For all other calls. Those with a timeout block, except `begin_leaving`: to leave, call it and go on
-  /// receiving until the farewell.
+  /// For all other calls. Those with a timeout block.
   group* operator->() const noexcept { return seat_.get(); }
 
   /// Waits for the next event. Only one call may wait at a time. The next call invalidates the previous
@@ -328,6 +328,16 @@ class async_group {
     });
   }
 
+  /// Like `group::leave`. The program has to go on receiving until the farewell.
+  /// Handler: void(result<void>)
+  template <typename Token>
+  auto async_leave(std::chrono::milliseconds timeout, Token&& token) {
+    return asio_detail::ask<result<void>>(on_, token, [weak = std::weak_ptr(seat_), timeout](auto answer) {
+      const auto here = weak.lock();
+      here ? here->leave(timeout, answer) : answer(asio_detail::gone());
+    });
+  }
+
   /// Like `group::open_stream`. For a stream that comes as an event, construct an `async_stream` from it.
   /// Handler: void(result<async_stream>)
   template <typename Token>
@@ -371,11 +381,14 @@ class async_group {
   std::shared_ptr<group> seat_;
 };
 
-/// A service for a program that runs on an Asio event loop. Destroying it blocks, like `service::stop`.
+/// A service for a program that runs on an Asio event loop. Destroying it blocks like `service::stop`, unless
+/// `async_stop` has completed.
 class async_service {
  public:
   using executor_type = boost::asio::any_io_executor;
+  using milliseconds = std::chrono::milliseconds;
 
+  /// Takes over a service, usually from `service::launch`, which does not block.
   async_service(executor_type on, service member)
       : on_(std::move(on)), member_(std::make_shared<service>(std::move(member))) {}
 
@@ -383,39 +396,78 @@ class async_service {
   /// For all other calls. Those with a timeout block.
   service* operator->() const noexcept { return member_.get(); }
 
-  /// Like `service::submit_async`, so it has no time limit. A cancelled command may still take effect.
-  /// Handler: void(result<std::string>)
+  /// Like `service::wait`: for the start, for room, or for the end. Handler: void(result<void>)
+  template <typename Token>
+  auto async_wait(service::until what, milliseconds timeout, Token&& token) {
+    return ask<result<void>>(token, [what, timeout](service& here, auto answer) {
+      return here.wait_async(what, answer, timeout);
+    });
+  }
+  /// Like `service::stop`. Handler: void(result<void>)
+  template <typename Token>
+  auto async_stop(milliseconds timeout, Token&& token) {
+    return ask<result<void>>(token, [timeout](service& here, auto answer) {
+      const result<void> begun = here.begin_stopping(timeout);
+      return begun ? here.wait_async(service::until::ended, answer) : begun;
+    });
+  }
+
+  /// Like `service::submit`. A cancelled command may still take effect. Handler: void(result<std::string>)
+  template <typename Token>
+  auto async_submit(std::string_view command, milliseconds timeout, Token&& token) {
+    return ask<result<std::string>>(token,
+                                    [command = std::string(command), timeout](service& here, auto answer) {
+                                      return here.submit_async(command, answer, timeout);
+                                    });
+  }
+  /// The same with an id.
+  template <typename Token>
+  auto async_submit(const command_id& id, std::string_view command, milliseconds timeout, Token&& token) {
+    return ask<result<std::string>>(
+        token, [id, command = std::string(command), timeout](service& here, auto answer) {
+          return here.submit_async(id, command, answer, timeout);
+        });
+  }
+  /// The same without a time limit.
   template <typename Token>
   auto async_submit(std::string_view command, Token&& token) {
-    return ask<result<std::string>>(token, [command = std::string(command)](service& here, auto answer) {
-      return here.submit_async(command, answer);
-    });
+    return async_submit(command, service::no_limit, std::forward<Token>(token));
   }
   /// The same with an id.
   template <typename Token>
   auto async_submit(const command_id& id, std::string_view command, Token&& token) {
-    return ask<result<std::string>>(token, [id, command = std::string(command)](service& here, auto answer) {
-      return here.submit_async(id, command, answer);
-    });
+    return async_submit(id, command, service::no_limit, std::forward<Token>(token));
+  }
+  /// Like `service::open_session`. Handler: void(result<std::uint64_t>)
+  template <typename Token>
+  auto async_open_session(milliseconds timeout, Token&& token) {
+    return ask<result<std::uint64_t>>(
+        token, [timeout](service& here, auto answer) { return here.open_session_async(answer, timeout); });
   }
 
+  /// Like the next call, with 10 seconds.
+  template <typename Look, typename Token>
+  auto async_read(Look look, Token&& token) {
+    return async_read(std::move(look), std::chrono::seconds(10), std::forward<Token>(token));
+  }
   /// Like `service::read_async`. `look` runs on a thread of the service, and never after the handler.
   /// Handler: void(result<void>)
   template <typename Look, typename Token>
-  auto async_read(Look look, Token&& token) {
+  auto async_read(Look look, milliseconds timeout, Token&& token) {
     const auto read = std::make_shared<pending_read>();
     read->look = std::move(look);
     // The handler may be destroyed without being called.
     const std::shared_ptr<void> with_handler(nullptr, [read](void*) { read->withdraw(); });
     return asio_detail::wait<void(result<void>), false>(
         on_, token,
-        [weak = std::weak_ptr(member_), read](auto ring) {
+        [weak = std::weak_ptr(member_), read, timeout](auto ring) {
           const auto answer = [read, ring](result<void> end) {
             read->end = std::move(end);
             ring();
           };
           const auto here = weak.lock();
-          const auto begun = here ? here->read_async([read] { read->run(); }, answer) : asio_detail::gone();
+          const auto begun =
+              here ? here->read_async([read] { read->run(); }, answer, timeout) : asio_detail::gone();
           if (!begun) answer(begun);
         },
         [read, with_handler](bool is_cancelled) -> std::optional<std::tuple<result<void>>> {

@@ -75,6 +75,11 @@ class HAUBERK_API group {
   static result<group> join(const config& options, std::optional<recovered_position> recovered, host hooks,
                             const history_replay& replay);
 
+  /// For long work before `join`, such as loading a large state. Calls `work` on this thread. If that takes
+  /// more than a second, the node opens its port meanwhile, so that `hauberk status` and the monitor show
+  /// `host::activity` and do not call the node missing. Errors: internal (`work` has thrown).
+  static result<void> prepare(const config& options, host hooks, const std::function<void()>& work);
+
   /// The moved-from handle is closed.
   group(group&&) noexcept;
   group& operator=(group&&) noexcept;
@@ -322,6 +327,8 @@ class HAUBERK_API group {
   /// Like `open_stream`, and calls `answer` with the result.
   void open_stream(std::string_view member, std::string_view purpose, std::chrono::milliseconds timeout,
                    std::function<void(result<stream>)> answer) noexcept;
+  /// Like `leave`, and calls `answer` with the result.
+  void leave(std::chrono::milliseconds timeout, std::function<void(result<void>)> answer) noexcept;
   /// Begins to leave, without a time limit. The farewell comes through `receive`. Without a quorum it never
   /// comes, so prefer the call with a `timeout`.
   result<void> begin_leaving();

@@ -134,6 +134,10 @@ HAUBERK_C_API int hauberk_read_history(hauberk_history* history, uint64_t first,
    end, also after a farewell. */
 HAUBERK_C_API int hauberk_join(const char* options, const hauberk_position* recovered,
                                const hauberk_host* host, hauberk_group** group, hauberk_error* error);
+/** For long work before hauberk_join, such as loading a large state. Calls `work(context)` on this thread.
+   Meanwhile operators see the host's `activity`, and not a missing node. Since HAUBERK_ABI 15. */
+HAUBERK_C_API int hauberk_prepare(const char* options, const hauberk_host* host, void (*work)(void* context),
+                                  void* context, hauberk_error* error);
 /** For a program that is told to end while it waits. Each hauberk_join whose hauberk_host has this `context`
    ends with HAUBERK_INTERRUPTED, and so does each call that waits for such a group, now and later.
    hauberk_receive goes on, and a hauberk_leave that is called afterwards still waits. It does not affect a
@@ -283,6 +287,10 @@ HAUBERK_C_API int hauberk_fence_async(hauberk_group* group,
                                       void (*then)(void* context, uint64_t position,
                                                    const hauberk_error* why),
                                       void* context, hauberk_error* error);
+/** The same for hauberk_leave. Since HAUBERK_ABI 15. */
+HAUBERK_C_API int hauberk_leave_async(hauberk_group* group, int64_t timeout,
+                                      void (*then)(void* context, const hauberk_error* why), void* context,
+                                      hauberk_error* error);
 /** The same for hauberk_open_stream. `stream` is NULL after an error. */
 HAUBERK_C_API int hauberk_open_stream_async(hauberk_group* group, const char* member, const char* purpose,
                                             int64_t timeout,

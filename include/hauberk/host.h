@@ -135,10 +135,13 @@ typedef struct hauberk_host {
   /** Runs on the thread that called hauberk_join, and may call hauberk_read_history. Return 1 if the program
      can apply the events behind `recovered` without help from other members: see `group::join`. */
   int (*replay)(void* context, hauberk_history* history);
-  /** With `needs_copy`: one of HAUBERK_STATE_…. Since HAUBERK_ABI 15, as the next. */
+  /** With `needs_copy`: one of HAUBERK_STATE_…. Since HAUBERK_ABI 15, as the next two. */
   int64_t state;
   /** Returns a number above 0 that the program raises each time it has saved its own records. */
   uint64_t (*generation)(void* context);
+  /** Writes to `into` (at most `into_size` bytes with the final 0) what the program does during
+     hauberk_prepare or `take_state`, such as "loads its tables: 12 of 40". Operators see it. */
+  void (*activity)(void* context, char* into, size_t into_size);
 } hauberk_host;
 
 #ifdef __cplusplus

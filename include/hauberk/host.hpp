@@ -137,6 +137,10 @@ struct host {
   /// notes it with each view, and when the node leaves. Records with a lower number than `noted_generation`
   /// were restored.
   std::function<std::uint64_t()> generation{};
+  /// What the program does during `group::prepare` or `take_state`, in words that follow the node's name:
+  /// "loads its tables: 12 of 40". Empty if there is nothing to say. The log, `hauberk status` and the
+  /// monitor show it. It is called from a thread of the library, and must not block.
+  std::function<std::string()> activity{};
 };
 
 /// The `host::generation` that the state file at this path has noted; 0 if it has noted none. Nothing if the

@@ -57,6 +57,8 @@ typedef struct hauberk_state_machine {
   int (*sync)(void* context);
   /** Gives that list, the oldest first, with one hauberk_write for each record. */
   int (*records)(void* context, hauberk_writer* to);
+  /** Set it to 1 if `sync` may run on another thread, beside `apply` and `commit`. Since HAUBERK_ABI 15. */
+  int64_t syncs_beside_commands;
 } hauberk_state_machine;
 
 /** See hauberk_service_read_with. This struct never grows. */
@@ -134,6 +136,57 @@ HAUBERK_C_API int hauberk_service_get_prometheus(hauberk_service* service, const
                                                  hauberk_error* error);
 /** See hauberk_set_options. */
 HAUBERK_C_API int hauberk_service_set_options(hauberk_service* service, const char* options, int64_t timeout,
+                                              hauberk_error* error);
+
+/* The rest exists since HAUBERK_ABI 15. */
+
+/** Like hauberk_service_start, but returns at once. HAUBERK_UNTIL_STARTED tells how the start ends. */
+HAUBERK_C_API int hauberk_service_launch(const char* options, const hauberk_state_machine* state,
+                                         const hauberk_host* host, hauberk_service** service,
+                                         hauberk_error* error);
+/** Like hauberk_service_stop, but returns at once. After the end hauberk_service_close does not block. */
+HAUBERK_C_API int hauberk_service_begin_stopping(hauberk_service* service, int64_t timeout,
+                                                 hauberk_error* error);
+/** What hauberk_service_wait_until waits for: the start, room for a command, or the end. */
+enum { HAUBERK_UNTIL_STARTED = 0, HAUBERK_UNTIL_WRITABLE = 1, HAUBERK_UNTIL_ENDED = 2 };
+/** Blocks until `what` is so. TIMED_OUT: it may still come. Other errors say why the service has ended. */
+HAUBERK_C_API int hauberk_service_wait_until(hauberk_service* service, int what, int64_t timeout,
+                                             hauberk_error* error);
+/** The same, but it returns at once. Unless it returns an error, it calls `then` once, perhaps before it
+   returns. */
+HAUBERK_C_API int hauberk_service_wait_async(hauberk_service* service, int what, int64_t timeout,
+                                             void (*then)(void* context, const hauberk_error* why),
+                                             void* context, hauberk_error* error);
+/** hauberk_service_submit_async with a time limit. When that is over, another thread calls `then`. */
+HAUBERK_C_API int hauberk_service_submit_async_within(hauberk_service* service, const hauberk_command_id* id,
+                                                      const void* command, size_t size, int64_t timeout,
+                                                      void (*then)(void* context, const hauberk_bytes* result,
+                                                                   const hauberk_error* why),
+                                                      void* context, hauberk_error* error);
+/** hauberk_service_read_async with another time limit. */
+HAUBERK_C_API int hauberk_service_read_async_within(hauberk_service* service, void (*look)(void* context),
+                                                    int64_t timeout,
+                                                    void (*then)(void* context, const hauberk_error* why),
+                                                    void* context, hauberk_error* error);
+/** hauberk_service_open_session in the manner of hauberk_service_submit_async_within. */
+HAUBERK_C_API int hauberk_service_open_session_async(hauberk_service* service, int64_t timeout,
+                                                     void (*then)(void* context, uint64_t session,
+                                                                  const hauberk_error* why),
+                                                     void* context, hauberk_error* error);
+/** See hauberk_evict. */
+HAUBERK_C_API int hauberk_service_evict(hauberk_service* service, const char* name, const char* why,
+                                        int64_t timeout, hauberk_error* error);
+/** See hauberk_allow. */
+HAUBERK_C_API int hauberk_service_allow(hauberk_service* service, const char* name, int64_t timeout,
+                                        hauberk_error* error);
+/** See hauberk_transfer_leadership. */
+HAUBERK_C_API int hauberk_service_transfer_leadership(hauberk_service* service, const char* name,
+                                                      int64_t timeout, hauberk_error* error);
+/** See hauberk_report_problem. The text stays when this member joins again. */
+HAUBERK_C_API int hauberk_service_report_problem(hauberk_service* service, const char* problem,
+                                                 hauberk_error* error);
+/** Likewise hauberk_report_task. */
+HAUBERK_C_API int hauberk_service_report_task(hauberk_service* service, const char* task, int is_finished,
                                               hauberk_error* error);
 
 #ifdef __cplusplus

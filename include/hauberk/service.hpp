@@ -47,8 +47,9 @@ class state_machine {
   /// now, in the format of `snapshot`. It runs on another thread, while commands are applied.
   virtual frozen_state freeze() { return {}; }
 
-  /// For a program that uses `service::time`: how often each member tells its clock, from 10 ms to 1 s. The
-  /// time moves in such steps, and each one is a write to the log. `service::start` asks for it.
+  /// For a program that uses `service::time`: how often each member tells its clock, from 10 ms to 1 s. While
+  /// commands or reads come, the time moves in such steps, and each one is a write to the log.
+  /// `service::start` asks for it.
   [[nodiscard]] virtual std::chrono::milliseconds group_time_step() const { return {}; }
   /// Members compare this, beside the results of `apply`. Equal states need equal hashes on every machine, so
   /// do not use `std::hash`. It is called up to once a second, and less often if it is slow.
@@ -68,8 +69,7 @@ class state_machine {
 /// A state that the program keeps on disk itself, in a store with transactions. The service goes on from it
 /// without `restore`, and calls `snapshot` only for a backup or another member. `apply` works within a
 /// transaction that only `commit` ends: roll back what is open when the service has ended. After a crash
-/// during `restore`, that is called again. An exception from any of the three functions below ends the
-/// service.
+/// during `restore`, that is called again. An exception from `commit`, `sync` or `records` ends the service.
 class disk_state_machine : public state_machine {
  public:
   /// Adds `record`, which has any bytes, to a list in the store, and commits that together with all that
@@ -81,6 +81,9 @@ class disk_state_machine : public state_machine {
   virtual void sync() = 0;
   /// That list, the oldest first. It is empty at the first start.
   virtual std::vector<std::string> records() = 0;
+  /// Return true if `sync` may run on another thread, while commands are applied and committed. Commands and
+  /// reads then do not wait for it. It has to cover only the commits that had returned before it was called.
+  [[nodiscard]] virtual bool syncs_beside_commands() const { return false; }
 
   disk_state_machine* state_on_disk() noexcept override { return this; }  ///< see `state_machine`
 };
@@ -106,12 +109,26 @@ class HAUBERK_API service {
  public:
   using milliseconds = std::chrono::milliseconds;           ///< type of `timeout`
   using answer = std::function<void(result<std::string>)>;  ///< gets what `submit` would return
+  using completion = std::function<void(result<void>)>;     ///< gets what the call that blocks would return
+  static constexpr milliseconds no_limit = milliseconds::max();  ///< as a `timeout`
+
+  /// What `wait` waits for.
+  enum class until : std::uint8_t {
+    started,   ///< this member has restored its state, and has joined its group
+    writable,  ///< there is room for a command, as after window_full
+    ended,     ///< the service has ended
+  };
 
   /// Restores `state` from its snapshot in `node.state_dir`, and joins the group. `state` must outlive the
   /// service. Errors: those of `group::join`, bad_file
-  /// (the snapshot cannot be read), bad_option (`hooks` has `take_state` or `needs_copy`), internal
+  /// (the snapshot cannot be read), bad_option (`hooks` has `take_state`, `needs_copy` or `activity`),
+  /// internal
   /// (`restore` has failed).
   static result<service> start(const config& options, state_machine& state, host hooks = {});
+  /// Like `start`, but returns at once, so that a server can answer its clients while its node takes a copy.
+  /// `wait(until::started, …)` tells how the start ends. Commands and reads wait for it within their
+  /// timeouts.
+  static result<service> launch(const config& options, state_machine& state, host hooks = {});
 
   /// The moved-from handle is closed.
   service(service&&) noexcept;
@@ -129,14 +146,19 @@ class HAUBERK_API service {
   /// session has a later command, or the result is no longer kept).
   result<std::string> submit(const command_id& id, std::string_view command,
                              milliseconds timeout = std::chrono::seconds(10));
-  /// Like `submit`, but returns at once, and has no time limit. Unless it returns an error, it calls `then`
-  /// once, on the service's thread. The commands of one member take effect in the order of these calls.
-  result<void> submit_async(std::string_view command, answer then);
+  /// Like `submit`, but returns at once. Unless it returns an error, it calls `then` once: on the service's
+  /// thread, or on another one when `timeout` is over. The commands of one member take effect in the order of
+  /// these calls.
+  result<void> submit_async(std::string_view command, answer then, milliseconds timeout = no_limit);
   /// The same with an id.
-  result<void> submit_async(const command_id& id, std::string_view command, answer then);
+  result<void> submit_async(const command_id& id, std::string_view command, answer then,
+                            milliseconds timeout = no_limit);
   /// Returns the `command_id::session` for a new client. The group keeps the 16,384 sessions that were used
   /// last, and of their results 64 MiB, each up to 4 MiB. Errors: as `submit`.
   result<std::uint64_t> open_session(milliseconds timeout = std::chrono::seconds(10));
+  /// The same in the manner of `submit_async`.
+  result<void> open_session_async(std::function<void(result<std::uint64_t>)> then,
+                                  milliseconds timeout = std::chrono::seconds(10));
 
   /// Calls `look` on this thread, once the state has every command that was answered anywhere before this
   /// call. So the read is linearizable. No command is applied and no other `look` runs meanwhile. Errors:
@@ -145,9 +167,10 @@ class HAUBERK_API service {
   /// The same in another mode.
   result<void> read_with(read_mode how, const std::function<void()>& look,
                          milliseconds timeout = std::chrono::seconds(10));
-  /// Like `read` with its default timeout, but returns at once. Unless it returns an error, a thread of the
-  /// service calls `look` if it can, and then `then` once. Errors: window_full (16,384 reads wait), closed.
-  result<void> read_async(std::function<void()> look, std::function<void(result<void>)> then);
+  /// Like `read`, but returns at once. Unless it returns an error, a thread of the service calls `look` if it
+  /// can, and then `then` once. Errors: window_full (16,384 reads wait), closed.
+  result<void> read_async(std::function<void()> look, completion then,
+                          milliseconds timeout = std::chrono::seconds(10));
 
   /// In `apply`: the position of the command in the group's log. In `look`: that of the state. Elsewhere 0.
   [[nodiscard]] static position_t position() noexcept;
@@ -168,6 +191,15 @@ class HAUBERK_API service {
   /// Leaves the group within `timeout`, writes a snapshot, and returns like `wait`. Errors: also bad_file (no
   /// snapshot was written).
   result<void> stop(milliseconds timeout = std::chrono::seconds(10));
+  /// Like `stop`, but returns at once. Once the service has ended, its destructor does not block.
+  result<void> begin_stopping(milliseconds timeout = std::chrono::seconds(10));
+  /// Blocks until `what` is so, at most `timeout`. Only errc::timed_out means that it may still come. Other
+  /// errors say why the service has ended: those of `start` and `stop`, not_primary (it found no group within
+  /// `pc.wait_prim_timeout`), closed.
+  result<void> wait(until what, milliseconds timeout);
+  /// The same, but it returns at once. Unless it returns an error, it calls `then` once: before it returns if
+  /// there is nothing to wait for, and otherwise on a thread of the service.
+  result<void> wait_async(until what, completion then, milliseconds timeout = no_limit);
 
   /// See `group::current_view`. Nothing while this member joins again.
   [[nodiscard]] std::optional<view> current_view() const;
@@ -175,6 +207,17 @@ class HAUBERK_API service {
   [[nodiscard]] std::string prometheus() const;
   /// See `group::set_options`. The options stay in force when this member joins again.
   result<void> set_options(std::string_view options, milliseconds timeout = std::chrono::seconds(30));
+  /// See `group::evict`.
+  result<void> evict(std::string_view name, std::string_view why,
+                     milliseconds timeout = std::chrono::seconds(10));
+  /// See `group::allow`.
+  result<void> allow(std::string_view name, milliseconds timeout = std::chrono::seconds(10));
+  /// See `group::transfer_leadership`.
+  result<void> transfer_leadership(std::string_view name, milliseconds timeout = std::chrono::seconds(10));
+  /// See `group::report_problem`. The text stays when this member joins again. Never waits.
+  result<void> report_problem(std::string_view text);
+  /// Likewise `group::report_task`.
+  result<void> report_task(std::string_view text, bool is_finished = false);
 
  private:
   class impl;

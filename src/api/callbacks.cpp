@@ -48,15 +48,19 @@ std::shared_ptr<callbacks> callbacks::adopt(host& hooks) {
       }
       return {};
     };
-  if (hooks.generation)
-    hooks.generation = [self, ask = std::move(hooks.generation)]() -> std::uint64_t {
+  const auto guard_question = [&self]<typename Answer>(const char* name, std::function<Answer()>& question) {
+    if (!question) return;
+    question = [self, name, ask = std::move(question)]() -> Answer {
       try {
         if (!self->is_silent_) return ask();
       } catch (...) {
-        self->write({log_level::error, thrown_by("host::generation"), {}});
+        self->write({log_level::error, thrown_by(name), {}});
       }
-      return 0;
+      return {};
     };
+  };
+  guard_question("host::generation", hooks.generation);
+  guard_question("host::activity", hooks.activity);
   if (hooks.execute)
     hooks.execute = [self, of_host = std::move(hooks.execute)](std::function<void()> work) {
       self->execute(of_host, std::move(work));

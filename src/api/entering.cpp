@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <future>
 #include <limits>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include "api/events.hpp"
+#include "api/guarded.hpp"
 #include "api/held_engine.hpp"
 #include "api/host_hooks.hpp"
 #include "api/options/option_change.hpp"
@@ -126,6 +128,7 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
   made.has_unplaced_state = hooks.has_unplaced_state && !recovered;
   made.verdict = hooks.state;
   made.generation = hooks.generation;
+  made.activity = hooks.activity;
   if (hooks.may_found && made.intent == startup::intent::bootstrap) made.intent = startup::intent::chosen;
   if (from.is_server) made.reader = replica::reader::mariadb;
   made.card = hooks.card;
@@ -160,6 +163,25 @@ bool has_history_file(const config::values& from) {
   std::error_code unknown;
   return !from.history_dir.empty() &&
          std::filesystem::exists(from.history_dir + "/" + from.history_name, unknown);
+}
+
+// If the guest cannot start, `join` fails for the same reason, and says so.
+void answer_visitors_during(const config::values& from, const host& hooks,
+                            const std::function<void()>& work) {
+  static constexpr std::chrono::seconds unnoticed{1};
+  engine::settings how = settings_of(from, std::nullopt, base::logger(hooks.write), hooks);
+  how.is_guest = true;
+  net::thread guests_thread;
+  std::promise<void> works;  // its destructor ends the guest, also after an exception
+  guests_thread =
+      net::thread(how.sockets.threads, "hauberk-guest", [&how, done = works.get_future().share()] {
+        if (done.wait_for(unnoticed) == std::future_status::ready) return;
+        auto started = guarded([&] { return engine::engine::start(how); });
+        if (!started) return;
+        const held_engine guest(std::move(*started));
+        done.wait();
+      });
+  work();
 }
 
 result<recovered_position> take_state(const config::values& from, const base::logger& words,

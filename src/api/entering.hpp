@@ -3,6 +3,7 @@
 #pragma once
 
 #include <chrono>
+#include <functional>
 #include <optional>
 
 #include "base/log.hpp"
@@ -16,6 +17,9 @@ namespace hauberk {
                                            host hooks);
 
 [[nodiscard]] bool has_history_file(const config::values& from);
+
+/// See `group::prepare`.
+void answer_visitors_during(const config::values& from, const host& hooks, const std::function<void()>& work);
 
 /// The node that needs a copy.
 struct joiner {

@@ -170,6 +170,15 @@ result<group> group::join(const config& options, std::optional<recovered_positio
   });
 }
 
+result<void> group::prepare(const config& options, host hooks, const std::function<void()>& work) {
+  return guarded([&]() -> result<void> {
+    net::keep_standard_files();
+    const std::shared_ptr<callbacks> program = callbacks::adopt(hooks);
+    answer_visitors_during(options.inside(), hooks, named("the function `work` of prepare", work));
+    return {};
+  });
+}
+
 result<ticket_t> group::broadcast(std::span<const std::byte> payload) {
   return broadcast(std::span<const std::span<const std::byte>>(&payload, 1));
 }
@@ -451,6 +460,11 @@ void group::open_stream(std::string_view member, std::string_view purpose, std::
         answer(made ? result<stream>(stream(std::make_unique<stream::impl>(std::move(*made))))
                     : made.error());
       });
+}
+
+void group::leave(std::chrono::milliseconds timeout, std::function<void(result<void>)> answer) noexcept {
+  answer = guard(impl_, "the function for the answer to leave", std::move(answer));
+  is_usable(impl_) ? impl_->inside().leave(timeout, std::move(answer)) : answer(closed_handle(impl_));
 }
 
 result<void> group::begin_leaving() {

@@ -15,6 +15,9 @@ template void vformat_to<char>(buffer<char>&, string_view, format_args, locale_r
 #endif
 }  // namespace fmt::detail
 
+#include <algorithm>
+#include <array>
+
 namespace hauberk::base {
 namespace {
 
@@ -44,6 +47,21 @@ std::string hex(std::span<const std::byte> bytes, std::string_view separator) {
 
 std::string upper_hex(std::span<const std::byte> bytes, std::string_view separator) {
   return fmt::format("{:02X}", as_numbers(bytes, separator));
+}
+
+std::string size_text(std::uint64_t bytes) {
+  constexpr std::array units{"KiB", "MiB", "GiB", "TiB"};
+  std::size_t unit = 0;
+  double count = static_cast<double>(bytes) / 1024;
+  for (; count >= 1024 && unit + 1 < units.size(); ++unit) count /= 1024;
+  return fmt::format("{:.1f} {}", count, units.at(unit));
+}
+
+std::string progress_text(std::uint64_t bytes, std::chrono::nanoseconds took) {
+  const double seconds = std::max(std::chrono::duration<double>(took).count(), 0.001);
+  const auto bytes_per_second = static_cast<std::uint64_t>(static_cast<double>(bytes) / seconds);
+  return fmt::format("{} in {:.{}f} s, {}/s", size_text(bytes), seconds, seconds < 10 ? 1 : 0,
+                     size_text(bytes_per_second));
 }
 
 std::string utc_text(std::int64_t seconds, std::string_view pattern) {

@@ -14,6 +14,7 @@
 #include <fmt/format.h>  // has fmt::format
 #endif
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -43,6 +44,11 @@ template <class Range, class TextOf = std::identity>
 [[nodiscard]] std::string hex(std::span<const std::byte> bytes, std::string_view separator = {});
 /// The same with upper-case digits.
 [[nodiscard]] std::string upper_hex(std::span<const std::byte> bytes, std::string_view separator = {});
+
+/// "1.5 MiB", in the largest unit from KiB to TiB that fits.
+[[nodiscard]] std::string size_text(std::uint64_t bytes);
+/// "512.0 MiB in 12 s, 42.7 MiB/s".
+[[nodiscard]] std::string progress_text(std::uint64_t bytes, std::chrono::nanoseconds took);
 
 /// A time in seconds since 1970 as a date in UTC, with a pattern such as "%Y-%m-%d %H:%M:%S". The result is
 /// empty if the calendar does not reach that far.

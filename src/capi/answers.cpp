@@ -38,6 +38,19 @@ int hauberk_fence_async(hauberk_group* group, void (*then)(void*, uint64_t, cons
   });
 }
 
+int hauberk_leave_async(hauberk_group* group, int64_t timeout, void (*then)(void*, const hauberk_error*),
+                        void* context, hauberk_error* error) {
+  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+    expect_function(then, "then");
+    here->leave(patience(timeout), [host = here.host(), then, context](const hauberk::result<void>& end) {
+      hauberk_error why{};
+      report(&why, end);
+      host->run([&] { then(context, &why); });
+    });
+    return {};
+  });
+}
+
 int hauberk_open_stream_async(hauberk_group* group, const char* member, const char* purpose, int64_t timeout,
                               void (*then)(void*, hauberk_stream*, const hauberk_error*), void* context,
                               hauberk_error* error) {

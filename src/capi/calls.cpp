@@ -76,6 +76,19 @@ int hauberk_join(const char* options, const hauberk_position* recovered, const h
   });
 }
 
+int hauberk_prepare(const char* options, const hauberk_host* host, void (*work)(void*), void* context,
+                    hauberk_error* error) {
+  return guarded(error, [&] {
+    expect_function(work, "work");
+    hooks::refuse_call_from_within();
+    const auto parsed = hauberk::config::parse(text(options, "options"));
+    if (!parsed) return report(error, parsed.error());
+    const auto functions = std::make_shared<hooks>(complete(host));
+    ledger::here().remember(functions);
+    return report(error, hauberk::group::prepare(*parsed, hooks::as_host(functions), [&] { work(context); }));
+  });
+}
+
 int hauberk_interrupt(const void* context) {
   return guarded(nullptr, [&] {
     for (const auto& host : ledger::here().hosts_of(context)) host->interrupt();

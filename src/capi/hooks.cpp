@@ -178,6 +178,13 @@ void hooks::add_start(const std::shared_ptr<hooks>& from, host& to) {
       const call now(*from);
       return now ? from->functions_.generation(from->functions_.context) : 0;
     };
+  if (has.activity != nullptr)
+    to.activity = [from] {
+      std::array<char, 512> into{};
+      if (const call now(*from); now)
+        from->functions_.activity(from->functions_.context, into.data(), into.size());
+      return std::string(written(into.data(), into.size()));
+    };
   if (has.last_message != nullptr) to.last_message = *has.last_message;
   if (has.waits != nullptr)
     to.waits = [from](std::function<result<void>()> force) {

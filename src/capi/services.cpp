@@ -166,6 +166,7 @@ class state_in_c final : public disk_state_machine {
     expect_success(of_.commit(of_.context, record.data(), record.size(), replaces_all ? 1 : 0));
   }
   void sync() override { expect_success(of_.sync(of_.context)); }
+  [[nodiscard]] bool syncs_beside_commands() const override { return of_.syncs_beside_commands != 0; }
   std::vector<std::string> records() override {
     std::vector<std::string> all;
     write_watched({.records = &all}, [&](hauberk_writer* to) { return of_.records(of_.context, to); });
@@ -221,6 +222,43 @@ void warn_of_replay(const host& to) {
     static_cast<void>(std::fprintf(stderr, "hauberk: warning: %s\n", text));
 }
 
+/// `start`: `service::start` or `service::launch`.
+int open_service(decltype(&hauberk::service::start) start, const char* options,
+                 const hauberk_state_machine* state, const hauberk_host* host, hauberk_service** service,
+                 hauberk_error* error) {
+  return guarded(error, [&] {
+    hauberk_service*& to = place(service, "service");
+    hooks::refuse_call_from_within();
+    const auto parsed = hauberk::config::parse(text(options, "options"));
+    if (!parsed) return report(error, parsed.error());
+    const auto held = std::make_shared<held_service>(state, host);
+    ledger::here().remember(held->host);
+    hauberk::host of_program = hooks::as_host(held->host);
+    if (hooks::as_replay(held->host)) warn_of_replay(of_program);
+    auto started = start(*parsed, held->state, std::move(of_program));
+    if (!started) return report(error, started.error());
+    held->member = std::move(*started);
+    to = ledger::here().open(held);
+    return report(error, HAUBERK_OK, {});
+  });
+}
+
+service::completion completion_of(void (*then)(void*, const hauberk_error*), void* context) {
+  expect_function(then, "then");
+  return [then, context](const result<void>& end) {
+    hauberk_error why;
+    report(&why, end);
+    then(context, &why);
+  };
+}
+
+service::until until_of(int what) {
+  static_assert(static_cast<int>(service::until::ended) == HAUBERK_UNTIL_ENDED);
+  if (what < 0 || what > HAUBERK_UNTIL_ENDED)
+    throw misuse{"what is none of HAUBERK_UNTIL_…: " + std::to_string(what)};
+  return static_cast<service::until>(what);
+}
+
 }  // namespace
 }  // namespace hauberk::capi
 
@@ -252,21 +290,12 @@ int hauberk_read(hauberk_reader* from, void* into, size_t size, size_t* count) {
 
 int hauberk_service_start(const char* options, const hauberk_state_machine* state, const hauberk_host* host,
                           hauberk_service** service, hauberk_error* error) {
-  return guarded(error, [&] {
-    hauberk_service*& to = place(service, "service");
-    hooks::refuse_call_from_within();
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
-    const auto held = std::make_shared<held_service>(state, host);
-    ledger::here().remember(held->host);
-    hauberk::host of_program = hooks::as_host(held->host);
-    if (hooks::as_replay(held->host)) warn_of_replay(of_program);
-    auto started = hauberk::service::start(*parsed, held->state, std::move(of_program));
-    if (!started) return report(error, started.error());
-    held->member = std::move(*started);
-    to = ledger::here().open(held);
-    return report(error, HAUBERK_OK, {});
-  });
+  return open_service(hauberk::service::start, options, state, host, service, error);
+}
+
+int hauberk_service_launch(const char* options, const hauberk_state_machine* state, const hauberk_host* host,
+                           hauberk_service** service, hauberk_error* error) {
+  return open_service(hauberk::service::launch, options, state, host, service, error);
 }
 
 int hauberk_service_submit(hauberk_service* service, const hauberk_command_id* id, const void* command,
@@ -285,6 +314,14 @@ int hauberk_service_submit(hauberk_service* service, const hauberk_command_id* i
 int hauberk_service_submit_async(hauberk_service* service, const hauberk_command_id* id, const void* command,
                                  size_t size, void (*then)(void*, const hauberk_bytes*, const hauberk_error*),
                                  void* context, hauberk_error* error) {
+  return hauberk_service_submit_async_within(service, id, command, size, HAUBERK_FOREVER, then, context,
+                                             error);
+}
+
+int hauberk_service_submit_async_within(hauberk_service* service, const hauberk_command_id* id,
+                                        const void* command, size_t size, int64_t timeout,
+                                        void (*then)(void*, const hauberk_bytes*, const hauberk_error*),
+                                        void* context, hauberk_error* error) {
   return on_service(service, error, [&](hauberk::service& here) {
     expect_function(then, "then");
     const auto tell = [then, context](const hauberk::result<std::string>& end) {
@@ -294,8 +331,8 @@ int hauberk_service_submit_async(hauberk_service* service, const hauberk_command
       then(context, end ? &told : nullptr, &why);
     };
     const std::string_view what = command_at(command, size);
-    return id != nullptr ? here.submit_async({id->session, id->number}, what, tell)
-                         : here.submit_async(what, tell);
+    return id != nullptr ? here.submit_async({id->session, id->number}, what, tell, patience(timeout))
+                         : here.submit_async(what, tell, patience(timeout));
   });
 }
 
@@ -304,6 +341,21 @@ int hauberk_service_open_session(hauberk_service* service, int64_t timeout, uint
   return guarded(error, [&] {
     place(session, "session");
     return report(error, ledger::here().find(service)->member->open_session(patience(timeout)), session);
+  });
+}
+
+int hauberk_service_open_session_async(hauberk_service* service, int64_t timeout,
+                                       void (*then)(void*, uint64_t, const hauberk_error*), void* context,
+                                       hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    expect_function(then, "then");
+    const auto tell = [then, context](const hauberk::result<std::uint64_t>& end) {
+      hauberk_error why;
+      uint64_t session = 0;
+      report(&why, end, &session);
+      then(context, session, &why);
+    };
+    return here.open_session_async(tell, patience(timeout));
   });
 }
 
@@ -328,15 +380,17 @@ int hauberk_service_read_with(hauberk_service* service, const hauberk_read_mode*
 int hauberk_service_read_async(hauberk_service* service, void (*look)(void*),
                                void (*then)(void*, const hauberk_error*), void* context,
                                hauberk_error* error) {
+  constexpr int64_t ten_seconds = 10'000;
+  return hauberk_service_read_async_within(service, look, ten_seconds, then, context, error);
+}
+
+int hauberk_service_read_async_within(hauberk_service* service, void (*look)(void*), int64_t timeout,
+                                      void (*then)(void*, const hauberk_error*), void* context,
+                                      hauberk_error* error) {
   return on_service(service, error, [&](hauberk::service& here) {
     expect_function(look, "look");
-    expect_function(then, "then");
-    const auto tell = [then, context](const hauberk::result<void>& end) {
-      hauberk_error why;
-      report(&why, end);
-      then(context, &why);
-    };
-    return here.read_async([look, context] { look(context); }, tell);
+    return here.read_async([look, context] { look(context); }, completion_of(then, context),
+                           patience(timeout));
   });
 }
 
@@ -357,6 +411,24 @@ int hauberk_service_back_up(hauberk_service* service, const char* path, int64_t 
 
 int hauberk_service_wait(hauberk_service* service, hauberk_error* error) {
   return on_service(service, error, [](hauberk::service& here) { return here.wait(); });
+}
+
+int hauberk_service_wait_until(hauberk_service* service, int what, int64_t timeout, hauberk_error* error) {
+  return on_service(service, error,
+                    [&](hauberk::service& here) { return here.wait(until_of(what), patience(timeout)); });
+}
+
+int hauberk_service_wait_async(hauberk_service* service, int what, int64_t timeout,
+                               void (*then)(void*, const hauberk_error*), void* context,
+                               hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    return here.wait_async(until_of(what), completion_of(then, context), patience(timeout));
+  });
+}
+
+int hauberk_service_begin_stopping(hauberk_service* service, int64_t timeout, hauberk_error* error) {
+  return on_service(service, error,
+                    [&](hauberk::service& here) { return here.begin_stopping(patience(timeout)); });
 }
 
 int hauberk_service_stop(hauberk_service* service, int64_t timeout, hauberk_error* error) {
@@ -394,5 +466,37 @@ int hauberk_service_set_options(hauberk_service* service, const char* options, i
                                 hauberk_error* error) {
   return on_service(service, error, [&](hauberk::service& here) {
     return here.set_options(text(options, "options"), patience(timeout));
+  });
+}
+
+int hauberk_service_evict(hauberk_service* service, const char* name, const char* why, int64_t timeout,
+                          hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    return here.evict(text(name, "name"), text(why, "why"), patience(timeout));
+  });
+}
+
+int hauberk_service_allow(hauberk_service* service, const char* name, int64_t timeout, hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    return here.allow(text(name, "name"), patience(timeout));
+  });
+}
+
+int hauberk_service_transfer_leadership(hauberk_service* service, const char* name, int64_t timeout,
+                                        hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    return here.transfer_leadership(text(name, "name"), patience(timeout));
+  });
+}
+
+int hauberk_service_report_problem(hauberk_service* service, const char* problem, hauberk_error* error) {
+  return on_service(service, error,
+                    [&](hauberk::service& here) { return here.report_problem(text(problem, "problem")); });
+}
+
+int hauberk_service_report_task(hauberk_service* service, const char* task, int is_finished,
+                                hauberk_error* error) {
+  return on_service(service, error, [&](hauberk::service& here) {
+    return here.report_task(text(task, "task"), is_finished != 0);
   });
 }

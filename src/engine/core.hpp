@@ -42,6 +42,7 @@
 #include "engine/ram_disks.hpp"
 #include "engine/reminders.hpp"
 #include "engine/state_file/kept_state.hpp"
+#include "engine/status/activity.hpp"
 #include "engine/status/disputes.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/status/numbers.hpp"
@@ -263,7 +264,8 @@ class core final : private net::handler {
     history_guests guests;
     history_transfer to_replica, to_file;
   } past_;
-  self_report report_{settings_, strand_, numbers_, links_, spool_, roster_};
+  activity activity_{settings_, strand_, streams_, past_.to_replica, past_.to_file};
+  self_report report_{settings_, strand_, numbers_, links_, spool_, roster_, activity_};
   visitors visitors_;
 
   std::vector<ram_disk_use> ram_disks_;  // they matter while the group is durable

@@ -116,6 +116,11 @@ result<void> engine::begin_leaving(std::chrono::milliseconds timeout) {
   return {};
 }
 
+void engine::leave(std::chrono::milliseconds timeout, std::function<void(result<void>)> answer) {
+  const result<void> begun = begin_leaving(timeout);
+  begun ? waits_.call_when_out(std::move(answer)) : answer(begun);
+}
+
 // It may have begun before: whoever waits now may lose patience.
 result<void> engine::leave(std::chrono::milliseconds timeout) {
   const bool was_stopping = waits_.is_stopping();  // then this is how it stops, and has its time

@@ -108,6 +108,8 @@ class engine {
   void abandon(errc reason, std::string why) { core_.abandon(reason, std::move(why)); }
   /// After `timeout` as if by a crash; also where leaving has begun before.
   result<void> begin_leaving(std::chrono::milliseconds timeout);
+  /// The same, and calls `answer` when this node is out.
+  void leave(std::chrono::milliseconds timeout, std::function<void(result<void>)> answer);
 
   /// The next node of that name is admitted.
   void invite(std::string name) { core_.invite(std::move(name)); }

@@ -316,6 +316,7 @@ void core::handle_time() {
   founding_.handle_time();
   connections_.handle_time();
   reminders_.handle_time(past_.to_replica.is_under_way());
+  activity_.handle_time();
   files_.handle_time();
   revocations_.handle_time();
   past_.own.warn_if_slow(2 * tuned_.suspect_timeout);

@@ -93,6 +93,7 @@ struct settings : node_options {
     return verdict == state_verdict::verified || (checks_state() && copied_in);
   }
   std::function<std::uint64_t()> generation;  ///< see `host::generation`; may be empty, or return 0
+  std::function<std::string()> activity;      ///< see `host::activity`
   std::string history_file;                   ///< empty = history is kept in memory alone
   std::string data_folder;                    ///< of a database; empty = none is known
   bool is_guest = false;                      ///< has links, for streams, and no application

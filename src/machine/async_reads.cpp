@@ -1,12 +1,14 @@
 #include "machine/async_reads.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
+#include <vector>
 
 namespace hauberk::machine {
 namespace {
 
 constexpr std::size_t waiting_reads_max = 16'384;
-constexpr std::chrono::seconds read_patience{10};
 
 }  // namespace
 
@@ -19,15 +21,34 @@ result<void> call_look(const std::function<void()>& look) {
   }
 }
 
-result<void> async_reads::add(std::function<void()> look, std::function<void(result<void>)> then) {
+result<void> async_reads::add(std::function<void()> look, std::function<void(result<void>)> then,
+                              clock::time_point deadline) {
   const std::lock_guard hold(mutex_);
   if (is_closed_) return error(errc::closed, "the service has ended");
   if (waiting_.size() >= waiting_reads_max)
     return error(errc::window_full, "too many reads wait at this member: try again after an answer");
   if (!thread_.joinable()) thread_ = around_.start_thread([this] { work(); });
-  waiting_.push_back({std::move(look), std::move(then), clock::now() + read_patience});
+  waiting_.push_back({std::move(look), std::move(then), deadline});
   changed_.notify_one();
   return {};
+}
+
+async_reads::clock::time_point async_reads::expire(clock::time_point now, const error& why) {
+  std::unique_lock hold(mutex_);
+  const auto late =
+      std::ranges::stable_partition(waiting_, [now](const wanted& one) { return now < one.deadline; });
+  const std::vector<wanted> due(std::make_move_iterator(late.begin()), std::make_move_iterator(late.end()));
+  waiting_.erase(late.begin(), late.end());
+  const clock::time_point next = waiting_.empty()
+                                     ? clock::time_point::max()
+                                     : std::ranges::min_element(waiting_, {}, &wanted::deadline)->deadline;
+  hold.unlock();
+  for (const wanted& one : due) answer(one, why);
+  return next;
+}
+
+void async_reads::answer(const wanted& one, const result<void>& with) const {
+  around_.call([&] { one.then(with); }, "the function for the end of a read");
 }
 
 void async_reads::work() {
@@ -38,11 +59,12 @@ void async_reads::work() {
       if (waiting_.empty()) return;
       batch.swap(waiting_);
     }
+    std::ranges::stable_sort(batch, {}, &wanted::deadline);
     while (!batch.empty()) serve(batch);
   }
 }
 
-// After a failure only the oldest has used up its time.
+// After a failure only the first has used up its time.
 void async_reads::serve(std::deque<wanted>& batch) {
   const auto look_all = [&] {
     for (wanted& one : batch) one.end = call_look(one.look);
@@ -54,8 +76,7 @@ void async_reads::serve(std::deque<wanted>& batch) {
     done = error(errc::internal, exception_text());
   }
   do {
-    wanted& one = batch.front();
-    around_.call([&] { one.then(done ? one.end : done); }, "the function for the end of a read");
+    answer(batch.front(), done ? batch.front().end : done);
     batch.pop_front();
   } while (!batch.empty() && (done || batch.front().deadline <= clock::now()));
 }

@@ -21,7 +21,10 @@ class async_reads {
   async_reads(const surroundings& around, reader read) : around_(around), read_(std::move(read)) {}
 
   /// Any thread.
-  result<void> add(std::function<void()> look, std::function<void(result<void>)> then);
+  result<void> add(std::function<void()> look, std::function<void(result<void>)> then,
+                   clock::time_point deadline);
+  /// Ends those with `why` whose deadline has passed behind earlier ones. Returns the next deadline.
+  clock::time_point expire(clock::time_point now, const error& why);
   /// Once `read` fails at once. Returns when all are answered.
   void close();
 
@@ -32,6 +35,7 @@ class async_reads {
     clock::time_point deadline;
     result<void> end{};
   };
+  void answer(const wanted& one, const result<void>& with) const;
   void work();
   void serve(std::deque<wanted>& batch);
 

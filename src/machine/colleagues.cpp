@@ -41,10 +41,12 @@ void colleagues::take(const note& said, bool is_own) {
       agreement_.take_report(said);
       return publish();
     case note::kind::clock:
-    case note::kind::lone_clock:
+    case note::kind::lone_clock: {
       books_.time.take(said);
+      const std::lock_guard hold(clock_mutex_);
       clock_.hear(said, is_own, books_.time, clock::now());
       return commands_.await_time(time_step != 0ms && !clock_.is_current());
+    }
     case note::kind::pause_wanted:
     case note::kind::pause_over:
       return turns_.take(said);
@@ -116,6 +118,7 @@ void colleagues::leave() {
 
 void colleagues::note_members(std::size_t count) {
   members_ = count;
+  const std::lock_guard hold(clock_mutex_);
   clock_.note_members(count, books_.time, clock::now());
   commands_.await_time(time_step != 0ms && !clock_.is_current());
 }
@@ -126,6 +129,7 @@ void colleagues::note_lead(bool leads) {
 }
 
 void colleagues::tend(group& in) {
+  tended_at_ = clock::now();
   if (members_ == 0) return;
   const std::optional<view> current = in.current_view();
   note_lead(current && current->primary && current->leader == name_);
@@ -144,14 +148,35 @@ void colleagues::tell_clock(group& in) {
   if (time_step == 0ms) return;
   const clock::time_point now = clock::now();
   const bool expects_second_clock = has_peers_ && now < entered_at_.load() + 5s;
-  const bool is_needed = !expects_second_clock && (is_time_wanted_ || !commands_.is_empty());
-  if (auto said = clock_.tell(std::chrono::system_clock::now(), now, is_needed)) send(in, std::move(*said));
+  const bool has_commands = !commands_.is_empty();
+  const own_clock::circumstances here{.is_needed = !expects_second_clock && (is_time_wanted_ || has_commands),
+                                      .is_deaf = now > tended_at_.load() + 200ms};
+  const std::lock_guard hold(clock_mutex_);
+  if (has_commands) clock_.use(now);
+  auto said = clock_.tell(std::chrono::system_clock::now(), now, here);
+  commands_.await_time(!clock_.is_current());
+  if (said) send(in, std::move(*said));
+}
+
+void colleagues::answer_clock(group& in) {
+  if (time_step == 0ms) return;
+  std::unique_lock hold(clock_mutex_);
+  if (!clock_.is_awaited()) return;
+  hold.unlock();
+  tell_clock(in);
+}
+
+bool colleagues::use_time() {
+  if (time_step == 0ms) return false;
+  const std::lock_guard hold(clock_mutex_);
+  return clock_.use(clock::now());
 }
 
 bool colleagues::ask_for_time() {
-  if (time_step == 0ms || clock_.is_current()) return true;
-  is_time_wanted_ = true;
-  return false;
+  if (time_step == 0ms) return true;
+  const std::lock_guard hold(clock_mutex_);
+  if (!clock_.is_current()) is_time_wanted_ = true;
+  return clock_.is_current();
 }
 
 bool colleagues::may_pause(group& in, clock::duration pause) {

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -37,6 +38,8 @@ class colleagues {
   void leave();
   void take_view(const view& now, group& in);
   void take_past_view(const view& then);
+  /// Tells this member's clock if another one waits for it.
+  void answer_clock(group& in);
   /// Sends what is due. Called several times a second.
   void tend(group& in);
 
@@ -50,7 +53,9 @@ class colleagues {
 
   // For any thread.
   void tell_clock(group& in);
-  /// False while a read would get no time, or that from before an outage.
+  /// Before a command or a read. True: call `tell_clock` now.
+  [[nodiscard]] bool use_time();
+  /// False while a read would get no time, or that from before a rest or an outage.
   [[nodiscard]] bool ask_for_time();
   [[nodiscard]] std::size_t differing() const { return differing_; }
   [[nodiscard]] bool is_outvoted() const { return is_outvoted_; }
@@ -73,7 +78,8 @@ class colleagues {
   submissions& commands_;
   const surroundings& around_;
   agreement agreement_;
-  own_clock clock_;
+  std::mutex clock_mutex_;  ///< for `clock_`, and for passing its `is_current` on to `commands_`
+  own_clock clock_{time_step};
   pause_turns turns_;
   std::size_t members_ = 0, rank_ = 0;  ///< of those with data; none without a quorum
   position_t view_at_ = 0;
@@ -84,7 +90,7 @@ class colleagues {
   std::string problem_;
   std::atomic<std::size_t> differing_{0};
   std::atomic<bool> is_outvoted_{false}, is_disputed_{false}, is_time_wanted_{false};
-  std::atomic<clock::time_point> entered_at_{};
+  std::atomic<clock::time_point> entered_at_{}, tended_at_{};
 };
 
 }  // namespace hauberk::machine

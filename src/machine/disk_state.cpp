@@ -99,8 +99,11 @@ void disk_state::commit() {
   committed_ = books_.at;
 }
 
-void disk_state::sync() {
+void disk_state::commit_position() {
   if (whole_bytes_ == 0 || committed_ != books_.at) commit();
+}
+
+void disk_state::sync() const {
   call_program("sync", [this] { program_.sync(); });
 }
 

@@ -23,8 +23,11 @@ class disk_state {
   /// The state was replaced, so the next record is a whole one.
   void begin_anew();
   void commit();
-  /// Commits first, if the position has moved.
-  void sync();
+  /// Before `sync`: commits if the position has moved.
+  void commit_position();
+  /// If `syncs_beside_commands`, on any thread.
+  void sync() const;
+  [[nodiscard]] bool syncs_beside_commands() const { return program_.syncs_beside_commands(); }
 
  private:
   void take_record(std::string_view record);

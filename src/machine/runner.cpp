@@ -58,6 +58,8 @@ runner::runner(const config& options, state_machine& state, host hooks)
     : around(std::move(hooks)),
       reads(around,
             [this](const auto& look, clock::time_point deadline) { return read({}, look, deadline); }),
+      waits(around, [this](service::until what) { return answer_to_wait(what); }),
+      alarm(around, [this](clock::time_point now) { return expire(now); }),
       options_(options),
       state_(state),
       disk_(state.state_on_disk() != nullptr ? std::make_unique<disk_state>(*state.state_on_disk(), books_)
@@ -84,15 +86,32 @@ void runner::run(const std::function<void()>& has_joined) {
   lock_.close();
   reads.close();
   commands.close(end ? "the service has stopped" : "the service has ended: " + end.error().text);
-  answer_all();
-  const std::lock_guard hold(mutex_);
-  end_ = end;
-  moved_.notify_all();
+  alarm.close();
+  commands.advance(due_);
+  reply_to(due_);
+  {
+    const std::lock_guard hold(mutex_);
+    end_ = end;
+    moved_.notify_all();
+  }
+  waits.answer({});
+}
+
+result<void> runner::load() {
+  result<void> loaded;
+  const result<void> prepared = group::prepare(options_, own_hooks(), [&] {
+    try {
+      loaded = snapshots_.load(options_);
+    } catch (...) {
+      loaded = error(errc::internal, exception_text());
+    }
+  });
+  return prepared ? loaded : prepared;
 }
 
 result<void> runner::live(const std::function<void()>& has_joined) {
   if (auto checked = check_file_names(options_); !checked) return checked;
-  if (auto loaded = snapshots_.load(options_); !loaded) return loaded;
+  if (auto loaded = load(); !loaded) return loaded;
   if (auto joined = join(); !joined) return joined;
   // The state file keeps that the option is there, so that the next start knows it to be left over.
   const std::string no_bootstrap =
@@ -100,6 +119,7 @@ result<void> runner::live(const std::function<void()>& has_joined) {
   if (others_.time_step != 0ms) telling_clock_ = around.start_thread([this] { tell_clock_until_stop(); });
   while (group_) {
     has_joined();
+    waits.answer({});
     const farewell out = follow(*group_);
     const auto now = config::parse(group_->options() + no_bootstrap);
     if (now) options_ = *now;
@@ -132,10 +152,9 @@ result<void> runner::join(const history_replay& replay) {
   return join_from(origin::history, replay);
 }
 
-result<void> runner::join_from(origin start, const history_replay& replay) {
+host runner::own_hooks() {
   host hooks = around.hooks();
-  hooks.needs_copy = start == origin::copy;
-  hooks.asks_for_copy = hooks.asks_for_copy || start == origin::history;
+  hooks.activity = [this] { return snapshots_.activity(); };
   hooks.stop = stop_.get_token();
   // The text of a farewell advises a program that has to act by itself. `live` says what happens instead.
   hooks.write = [this](const log_line& line) {
@@ -148,6 +167,13 @@ result<void> runner::join_from(origin start, const history_replay& replay) {
       const surroundings::inside from_now_on(around);
       return around.hooks().admit(who);
     };
+  return hooks;
+}
+
+result<void> runner::join_from(origin start, const history_replay& replay) {
+  host hooks = own_hooks();
+  hooks.needs_copy = start == origin::copy;
+  hooks.asks_for_copy = hooks.asks_for_copy || start == origin::history;
   std::exception_ptr fatal;
   hooks.take_state = [&](stream& from, const recovered_position& at) -> result<recovered_position> {
     try {
@@ -200,14 +226,15 @@ bool runner::pause(milliseconds time) {
 
 void runner::set_group(std::optional<group> to) {
   commands.use(nullptr);
+  shown.use(nullptr);
   if (group_) (void)group_->leave(0ms);  // calls that wait in it return
   {
     const std::lock_guard hold(group_mutex_);
     group_.swap(to);
   }
   if (group_) commands.use(&*group_);
+  if (group_) shown.use(&*group_);
   group_ ? others_.enter() : others_.leave();
-  told_problem_.clear();
   publish_position();
   const std::lock_guard hold(mutex_);
   if (group_.has_value() != (stay_ % 2 == 1)) ++stay_;
@@ -232,6 +259,7 @@ farewell runner::follow(group& in) {
     if (auto* const out = next ? std::get_if<farewell>(&*next) : nullptr) return std::move(*out);
     if (next && std::holds_alternative<message>(*next)) {
       take_messages(next, in);
+      others_.answer_clock(in);
     } else if (next) {
       take(*next, in);
       next.reset();
@@ -254,7 +282,7 @@ void runner::tend(group& in, clock::time_point now) {
   std::string problem = others_.problem();
   if (const std::string failure = snapshots_.written().failure; !failure.empty())
     problem += (problem.empty() ? "" : "; ") + failure;
-  if (std::exchange(told_problem_, problem) != problem) (void)in.report_problem(problem);
+  shown.set_own_problem(problem);
   if (now < looks_at_files_) return;
   looks_at_files_ = now + 1s;
   snapshots_.note_history_from(in.metrics().history_file_start);
@@ -266,7 +294,7 @@ void runner::tend(group& in, clock::time_point now) {
 
 void runner::save_if_due(group& in, clock::time_point now) {
   if (!snapshots_.is_due(now)) return others_.end_pause(in);
-  if (disk_) return snapshots_.sync();
+  if (disk_) return snapshots_.begin_sync();
   if (!others_.may_pause(in, snapshots_.pause())) return;
   unhurried(in, [this] { snapshots_.begin({}); });
   others_.end_pause(in);
@@ -348,7 +376,12 @@ void runner::apply(const message& one) {
 
 void runner::answer_all() {
   commands.advance(due_);
-  for (submissions::reply& one : due_) {
+  reply_to(due_);
+  waits.answer({});
+}
+
+void runner::reply_to(std::vector<submissions::reply>& due) const {
+  for (submissions::reply& one : due) {
     try {
       one.to(std::move(one.with));
     } catch (...) {
@@ -356,7 +389,7 @@ void runner::answer_all() {
                  "the function for the answer to a command has thrown: " + exception_text());
     }
   }
-  due_.clear();
+  due.clear();
 }
 
 }  // namespace hauberk::machine

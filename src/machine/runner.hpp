@@ -15,12 +15,15 @@
 
 #include "hauberk/group.hpp"
 #include "hauberk/service.hpp"
+#include "machine/alarm_thread.hpp"
 #include "machine/async_reads.hpp"
 #include "machine/backups.hpp"
 #include "machine/colleagues.hpp"
+#include "machine/reports.hpp"
 #include "machine/snapshots.hpp"
 #include "machine/submissions.hpp"
 #include "machine/surroundings.hpp"
+#include "machine/waiters.hpp"
 
 namespace hauberk::machine {
 
@@ -39,10 +42,15 @@ class runner {
   const surroundings around;
   submissions commands;
   async_reads reads;
+  waiters waits;
+  alarm_thread alarm;
+  reports shown;
 
   /// Returns once it has joined, or why it could not.
   result<void> await_start();
   [[nodiscard]] std::optional<error> refusal() const { return others_.refusal(); }
+  /// Before a command or a read.
+  void use_time();
   result<void> read(read_mode how, const std::function<void()>& look, clock::time_point deadline);
   result<recovered_position> back_up(const std::string& path, clock::time_point deadline);
   /// Encrypts the snapshot with the key that these options name.
@@ -63,6 +71,9 @@ class runner {
 
  private:
   result<void> live(const std::function<void()>& has_joined);
+  result<void> load();
+  /// The program's, with what the service does in their place or on top.
+  host own_hooks();
   /// Where the state comes from that the next commands are applied to.
   enum class origin : std::uint8_t { snapshot, copy, history };
   result<void> join(const history_replay& replay = {});
@@ -85,6 +96,13 @@ class runner {
   result<unsigned> await_newest(clock::time_point deadline);
   void apply(const message& one);
   void answer_all();
+  void reply_to(std::vector<submissions::reply>& due) const;
+  /// See `waiters::judge`.
+  std::optional<result<void>> answer_to_wait(service::until what);
+  /// See `alarm_thread::expirer`.
+  clock::time_point expire(clock::time_point now);
+  /// Under `mutex_`, once there is an `end_`.
+  [[nodiscard]] result<void> reason_for_end() const;
   void set_group(std::optional<group> to);
   /// False if it is told to stop first.
   bool pause(milliseconds time);
@@ -98,7 +116,6 @@ class runner {
   backups backups_;
   colleagues others_;
   clock::time_point looks_at_files_{};
-  std::string told_problem_;
   std::jthread telling_clock_;
   std::vector<submissions::reply> due_;
   bool has_seen_stranger_ = false, has_met_unsaved_donor_ = false;

@@ -11,10 +11,49 @@ namespace hauberk::machine {
 
 using namespace std::chrono_literals;
 
+namespace {
+
+error without_quorum() { return {errc::not_primary, "this member has no quorum, or is joining its group"}; }
+
+}  // namespace
+
 result<void> runner::await_start() {
   std::unique_lock hold(mutex_);
   moved_.wait(hold, [this] { return stay_ != 0 || end_; });
   return stay_ == 0 && end_ ? *end_ : result<void>();
+}
+
+// A start that the program has stopped is no failure. timed_out is for a wait that may be repeated.
+result<void> runner::reason_for_end() const {
+  if (*end_) return {};
+  const error& why = end_->error();
+  if (why.code == errc::interrupted) return {};
+  return why.code == errc::timed_out ? error(errc::not_primary, why.text) : why;
+}
+
+std::optional<result<void>> runner::answer_to_wait(service::until what) {
+  const bool has_room = what == service::until::writable && !commands.lack_of_room();
+  const std::lock_guard hold(mutex_);
+  if (has_room || (what == service::until::started && stay_ != 0)) return result<void>();
+  if (!end_) return std::nullopt;
+  const result<void> end = reason_for_end();
+  return what == service::until::ended || !end ? end : error(errc::closed, "the service has stopped");
+}
+
+runner::clock::time_point runner::expire(clock::time_point now) {
+  std::vector<submissions::reply> due;
+  const clock::time_point next_command = commands.expire(now, due);
+  reply_to(due);
+  const bool has_quorum = with_group(false, [](group& in) { return in.wait_primary(0ms).has_value(); });
+  const error late_read =
+      has_quorum ? error(errc::timed_out, "the read has waited behind earlier ones") : without_quorum();
+  return std::min({next_command, reads.expire(now, late_read), waits.answer(now)});
+}
+
+void runner::use_time() {
+  if (!others_.use_time()) return;
+  const std::shared_lock hold(group_mutex_);
+  if (group_) others_.tell_clock(*group_);
 }
 
 // A position counts only in the stay of its fence: a copy may have replaced the state since.
@@ -22,11 +61,11 @@ result<unsigned> runner::await_newest(clock::time_point deadline) {
   const auto left = [deadline] {
     return std::max(0ms, std::chrono::ceil<milliseconds>(deadline - clock::now()));
   };
-  const error without_quorum(errc::not_primary, "this member has no quorum, or is joining its group again");
-  const auto fence = [&](group& in) { return in.wait_primary(left()) ? in.fence(left()) : without_quorum; };
+  const auto fence = [&](group& in) { return in.wait_primary(left()) ? in.fence(left()) : without_quorum(); };
   while (!stop_.stop_requested()) {
+    use_time();
     const unsigned stay = stay_;
-    const auto upto = with_group(result<position_t>(without_quorum), fence);
+    const auto upto = with_group(result<position_t>(without_quorum()), fence);
     std::unique_lock hold(mutex_);
     if (upto && stay % 2 == 1) {
       if (!moved_.wait_until(hold, deadline,
@@ -39,13 +78,19 @@ result<unsigned> runner::await_newest(clock::time_point deadline) {
                   "another read, or for a snapshot");
       if (stay_ == stay) return stay;
     }
-    if (left() == 0ms) return upto || upto.error().code == errc::closed ? without_quorum : upto.error();
+    if (left() == 0ms) return upto || upto.error().code == errc::closed ? without_quorum() : upto.error();
     moved_.wait_for(hold, 10ms);
   }
   return error(errc::closed, "the service has ended");
 }
 
 result<void> runner::read(read_mode how, const std::function<void()>& look, clock::time_point deadline) {
+  if (how.is_local) {
+    use_time();
+    const auto has_state = [this] { return stay_ != 0 || end_; };
+    if (std::unique_lock hold(mutex_); !moved_.wait_until(hold, deadline, has_state))
+      return error(errc::timed_out, "this member is still starting");
+  }
   for (;;) {
     const result<unsigned> stay = how.is_local ? result<unsigned>(0U) : await_newest(deadline);
     if (!stay) return stay.error();
@@ -103,7 +148,7 @@ void runner::request_stop(std::optional<milliseconds> leaves_within) {
 std::optional<result<void>> runner::await_end(clock::time_point deadline) {
   std::unique_lock hold(mutex_);
   moved_.wait_until(hold, deadline, [this] { return end_.has_value(); });
-  return end_;
+  return end_ ? std::optional(reason_for_end()) : std::nullopt;
 }
 
 }  // namespace hauberk::machine

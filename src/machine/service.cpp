@@ -30,6 +30,11 @@ runner::clock::time_point deadline_in(std::chrono::milliseconds timeout) {
   return runner::clock::now() + within_reason(timeout);
 }
 
+/// For a call whose caller does not wait.
+runner::clock::time_point alarm_in(std::chrono::milliseconds timeout) {
+  return timeout >= a_century ? machine::alarm_thread::never : deadline_in(timeout);
+}
+
 /// Rises in a forked child.
 unsigned process_generation() {
   static std::atomic<unsigned> forks{0};
@@ -38,8 +43,9 @@ unsigned process_generation() {
 }
 
 result<config> service_options(const config& given, const host& hooks) {
-  if (hooks.take_state || hooks.needs_copy)
-    return error(errc::bad_option, "a service takes its copies itself: leave out take_state and needs_copy");
+  if (hooks.take_state || hooks.needs_copy || hooks.activity)
+    return error(errc::bad_option,
+                 "a service takes its copies itself: leave out take_state, needs_copy and activity");
   if (machine::is_on(given, "pc.arbitrator"))
     return error(errc::bad_option, "pc.arbitrator: a service has a state. Run `hauberk arbitrator` instead");
   return config::parse(given.given() + "pc.wait_prim=yes");
@@ -53,6 +59,7 @@ class service::impl : public runner {
 
   /// The thread keeps this alive, since a function that it calls may destroy the handle.
   static void launch(const std::shared_ptr<impl>& one) {
+    stop_at_exit(one);
     one->thread_ = one->around.start_thread([one] { one->run([&one] { stop_at_exit(one); }); });
   }
 
@@ -78,19 +85,40 @@ class service::impl : public runner {
     const auto deadline = deadline_in(timeout);
     const auto told = std::make_shared<std::promise<result<std::string>>>();
     auto reply = told->get_future();
+    use_time();
     const auto cookie = commands.add(
-        id, command, [told](result<std::string> with) { told->set_value(std::move(with)); }, true);
+        id, command, [told](result<std::string> with) { told->set_value(std::move(with)); }, true,
+        machine::alarm_thread::never);
     if (!cookie) return cookie.error();
     if (reply.wait_until(deadline) != std::future_status::ready)
       if (auto why = commands.withdraw(*cookie)) return std::move(*why);
     return reply.get();
   }
 
-  result<void> submit_async(const std::optional<command_id>& id, std::string_view command, answer then) {
+  result<void> submit_async(const std::optional<command_id>& id, std::string_view command, answer then,
+                            milliseconds timeout) {
     if (!then) return error(errc::bad_option, "the function for the answer is empty");
     if (auto why = refusal()) return std::move(*why);
-    const auto cookie = commands.add(id, command, std::move(then));
-    return cookie ? result<void>() : cookie.error();
+    const auto deadline = alarm_in(timeout);
+    use_time();
+    const auto cookie = commands.add(id, command, std::move(then), false, deadline);
+    if (!cookie) return cookie.error();
+    alarm.set(deadline);
+    return {};
+  }
+
+  result<void> wait_async(until what, completion then, milliseconds timeout) {
+    if (!then) return error(errc::bad_option, "the function for the end of the wait is empty");
+    const auto deadline = alarm_in(timeout);
+    waits.add(what, std::move(then), deadline);
+    alarm.set(deadline);
+    return {};
+  }
+
+  /// For a call of the group that blocks.
+  template <typename Call>
+  result<void> ask_group(Call call) {
+    return with_group(result<void>(error(errc::not_primary, "this member is in no group now")), call);
   }
 
   result<void> wait() {
@@ -105,7 +133,8 @@ class service::impl : public runner {
   }
 
  private:
-  // After each join, so that `exit` comes here before it closes that group, and destroys the program's state.
+  // Also after each join, so that `exit` comes here before it closes that group, and destroys the program's
+  // state.
   static void stop_at_exit(const std::shared_ptr<impl>& one) {
     struct list {
       std::mutex mutex;
@@ -156,18 +185,23 @@ service::~service() {
     (void)wait();
 }
 
-result<service> service::start(const config& options, state_machine& state, host hooks) {
+result<service> service::launch(const config& options, state_machine& state, host hooks) {
   try {
     const auto checked = service_options(options, hooks);
     if (!checked) return checked.error();
     const auto inside = std::make_shared<impl>(*checked, state, std::move(hooks));
     impl::launch(inside);
-    service made(inside);
-    if (const auto started = inside->await_start(); !started) return started.error();
-    return made;
+    return service(inside);
   } catch (...) {
     return error(errc::internal, machine::exception_text());
   }
+}
+
+result<service> service::start(const config& options, state_machine& state, host hooks) {
+  result<service> made = launch(options, state, std::move(hooks));
+  if (!made) return made;
+  if (const auto started = made->impl_->await_start(); !started) return started.error();
+  return made;
 }
 
 result<std::string> service::submit(std::string_view command, milliseconds timeout) {
@@ -179,14 +213,17 @@ result<std::string> service::submit(const command_id& id, std::string_view comma
   return impl::guard(impl_, true, [&](impl& in) { return in.submit(id, command, timeout); });
 }
 
-result<void> service::submit_async(std::string_view command, answer then) {
-  return impl::guard(impl_, false,
-                     [&](impl& in) { return in.submit_async(std::nullopt, command, std::move(then)); });
+result<void> service::submit_async(std::string_view command, answer then, milliseconds timeout) {
+  return impl::guard(impl_, false, [&](impl& in) {
+    return in.submit_async(std::nullopt, command, std::move(then), timeout);
+  });
 }
 
-result<void> service::submit_async(const command_id& id, std::string_view command, answer then) {
+result<void> service::submit_async(const command_id& id, std::string_view command, answer then,
+                                   milliseconds timeout) {
   if (id.number == 0) return error(errc::bad_option, "the numbers of a session's commands begin at 1");
-  return impl::guard(impl_, false, [&](impl& in) { return in.submit_async(id, command, std::move(then)); });
+  return impl::guard(impl_, false,
+                     [&](impl& in) { return in.submit_async(id, command, std::move(then), timeout); });
 }
 
 result<std::uint64_t> service::open_session(milliseconds timeout) {
@@ -198,6 +235,18 @@ result<std::uint64_t> service::open_session(milliseconds timeout) {
   });
 }
 
+result<void> service::open_session_async(std::function<void(result<std::uint64_t>)> then,
+                                         milliseconds timeout) {
+  if (!then) return error(errc::bad_option, "the function for the answer is empty");
+  return impl::guard(impl_, false, [&](impl& in) {
+    const std::uint64_t name = machine::draw_session();
+    auto tell = [name, then = std::move(then)](const result<std::string>& opened) {
+      then(opened ? result<std::uint64_t>(name) : opened.error());
+    };
+    return in.submit_async(command_id{name, 0}, {}, std::move(tell), timeout);
+  });
+}
+
 result<void> service::read(const std::function<void()>& look, milliseconds timeout) {
   return read_with({}, look, timeout);
 }
@@ -206,9 +255,14 @@ result<void> service::read_with(read_mode how, const std::function<void()>& look
   return impl::guard(impl_, true, [&](impl& in) { return in.read(how, look, deadline_in(timeout)); });
 }
 
-result<void> service::read_async(std::function<void()> look, std::function<void(result<void>)> then) {
+result<void> service::read_async(std::function<void()> look, completion then, milliseconds timeout) {
   if (!look || !then) return error(errc::bad_option, "a function for the read is empty");
-  return impl::guard(impl_, false, [&](impl& in) { return in.reads.add(std::move(look), std::move(then)); });
+  return impl::guard(impl_, false, [&](impl& in) {
+    const auto deadline = deadline_in(timeout);
+    auto added = in.reads.add(std::move(look), std::move(then), deadline);
+    in.alarm.set(deadline);
+    return added;
+  });
 }
 
 position_t service::position() noexcept {
@@ -236,6 +290,27 @@ result<void> service::stop(milliseconds timeout) {
   });
 }
 
+result<void> service::begin_stopping(milliseconds timeout) {
+  return impl::guard(impl_, false, [&](impl& in) -> result<void> {
+    in.request_stop(within_reason(timeout));
+    return {};
+  });
+}
+
+result<void> service::wait(until what, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) {
+    const auto told = std::make_shared<std::promise<result<void>>>();
+    auto reply = told->get_future();
+    const result<void> begun = in.wait_async(
+        what, [told](result<void> with) { told->set_value(std::move(with)); }, timeout);
+    return begun ? reply.get() : begun;
+  });
+}
+
+result<void> service::wait_async(until what, completion then, milliseconds timeout) {
+  return impl::guard(impl_, false, [&](impl& in) { return in.wait_async(what, std::move(then), timeout); });
+}
+
 std::optional<view> service::current_view() const {
   if (!impl_ || !impl_->is_here()) return std::nullopt;
   return impl_->with_group(std::optional<view>(), [](group& in) { return in.current_view(); });
@@ -250,14 +325,45 @@ result<void> service::set_options(std::string_view options, milliseconds timeout
   return impl::guard(impl_, true, [&](impl& in) {
     const auto deadline = deadline_in(timeout);
     std::string in_force;
-    auto done = in.with_group(result<void>(error(errc::not_primary, "this member is in no group now")),
-                              [&](group& now) {
-                                auto set = now.set_options(options, timeout);
-                                in_force = now.options();
-                                return set;
-                              });
+    auto done = in.ask_group([&](group& now) {
+      auto set = now.set_options(options, timeout);
+      in_force = now.options();
+      return set;
+    });
     const bool names_key = base::options::lower(options).find("encryption_key_file") != std::string::npos;
     return done && names_key ? in.change_key(config::parse(in_force).value(), deadline) : done;
+  });
+}
+
+result<void> service::evict(std::string_view name, std::string_view why, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) {
+    return in.ask_group([&](group& now) { return now.evict(name, why, timeout); });
+  });
+}
+
+result<void> service::allow(std::string_view name, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) {
+    return in.ask_group([&](group& now) { return now.allow(name, timeout); });
+  });
+}
+
+result<void> service::transfer_leadership(std::string_view name, milliseconds timeout) {
+  return impl::guard(impl_, true, [&](impl& in) {
+    return in.ask_group([&](group& now) { return now.transfer_leadership(name, timeout); });
+  });
+}
+
+result<void> service::report_problem(std::string_view text) {
+  return impl::guard(impl_, false, [&](impl& in) -> result<void> {
+    in.shown.set_programs_problem(text);
+    return {};
+  });
+}
+
+result<void> service::report_task(std::string_view text, bool is_finished) {
+  return impl::guard(impl_, false, [&](impl& in) -> result<void> {
+    in.shown.set_task(text, is_finished);
+    return {};
   });
 }
 

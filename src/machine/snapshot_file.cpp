@@ -309,6 +309,7 @@ const std::string& snapshot_file::clear_block(std::uint64_t number) const {
 
 std::span<char> snapshot_file::read(std::uint64_t offset, std::span<char> into) const {
   into = into.first(std::min<std::uint64_t>(into.size(), size_ - std::min(offset, size_)));
+  bytes_read_ += into.size();
   if (!cipher_) read_stored(offset, into);
   for (std::size_t filled = 0; cipher_ && filled < into.size();) {
     const std::uint64_t at = offset + filled;

@@ -2,6 +2,7 @@
 // `std::system_error`.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <istream>
@@ -45,6 +46,8 @@ class snapshot_file {
   [[nodiscard]] bool has_former_key() const { return cipher_ && cipher_->has_former_key(); }
   /// Fills `into` with the bytes from `offset` on, as far as there are any.
   std::span<char> read(std::uint64_t offset, std::span<char> into) const;
+  /// By all calls so far. Any thread.
+  [[nodiscard]] std::uint64_t bytes_read() const { return bytes_read_; }
   /// Reads all of it, and compares the checksum.
   [[nodiscard]] bool is_sound() const;
 
@@ -71,6 +74,7 @@ class snapshot_file {
   std::uint64_t size_ = 0;
   std::unique_ptr<snapshot_cipher> cipher_;
   std::string unsealed_;  ///< the last block of a draft, until it is full
+  mutable std::atomic<std::uint64_t> bytes_read_{0};
   mutable std::string block_;
   mutable std::optional<std::uint64_t> block_number_;
 };

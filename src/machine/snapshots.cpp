@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/format.hpp"
 #include "machine/option_values.hpp"
 
 namespace hauberk::machine {
@@ -132,7 +133,7 @@ result<void> snapshots::load_file(const std::string& path) {
   std::optional<snapshot_file> file;
   std::optional<snapshot_file::head> head;
   try {
-    if (file.emplace(path, snapshot_file::use::read, keys_).is_sound()) {
+    if (verify(file.emplace(path, snapshot_file::use::read, keys_))) {
       head = file->read_head();
       if (auto why = refusal_to_replace_state(head->at)) return std::move(*why);
       const auto changed = std::chrono::file_clock::to_sys(std::filesystem::last_write_time(path));
@@ -197,7 +198,14 @@ std::string snapshots::fingerprint() const {
   return fingerprint_of([this](std::ostream& to) { state_.snapshot(to); });
 }
 
+bool snapshots::verify(const snapshot_file& file) {
+  const reading_progress::shown meanwhile(progress_, "verifies", file);
+  return file.is_sound();
+}
+
 void snapshots::restore(const snapshot_file& from, const snapshot_file::head& head) {
+  await_sync();
+  const reading_progress::shown meanwhile(progress_, "restores", from);
   const clock::time_point began = clock::now();
   try {
     lock_.write([&] {
@@ -205,6 +213,7 @@ void snapshots::restore(const snapshot_file& from, const snapshot_file::head& he
       from.read_state(head, [this](std::istream& bytes) { state_.restore(bytes); });
       if (disk_ == nullptr) return;
       disk_->begin_anew();
+      disk_->commit_position();
       disk_->sync();
       remove_mark(unfinished_beside(path_));
     });
@@ -220,14 +229,35 @@ void snapshots::restore(const snapshot_file& from, const snapshot_file::head& he
 }
 
 void snapshots::sync() {
+  await_sync();
   clock::time_point began;
   lock_.write([&] {
     began = clock::now();
+    disk_->commit_position();
     disk_->sync();
   });
   const clock::time_point now = clock::now();
   syncs_at_ = now + std::max<clock::duration>(1s, work_for_each_pause * (now - began));
   note_saved(books_.at.position, 0);
+}
+
+void snapshots::begin_sync() {
+  if (!disk_->syncs_beside_commands()) return sync();
+  await_sync();
+  lock_.write([this] { disk_->commit_position(); });
+  const auto work = std::make_shared<std::packaged_task<void()>>([this, at = books_.at.position] {
+    disk_->sync();
+    note_saved(at, 0);
+  });
+  syncing_ = around_.start_thread([work] { (*work)(); });
+  synced_ = work->get_future();
+  syncs_at_ = clock::now() + 1s;
+}
+
+// A later sync that succeeds does not make up for one that has failed: the system may have dropped the pages.
+void snapshots::await_sync() {
+  syncing_ = {};
+  if (synced_.valid()) synced_.get();
 }
 
 snapshots::account snapshots::written() const {
@@ -286,7 +316,7 @@ result<std::optional<recovered_position>> snapshots::take_copy(stream& from, con
     const result<bool> got = receive_file(from, file.emplace(path, snapshot_file::use::draft, keys_));
     if (!got) return got.error();
     if (!*got) return compare_first_states(from);
-    if (!file->is_sound()) throw std::runtime_error("it is damaged, or no snapshot of a service");
+    if (!verify(*file)) throw std::runtime_error("it is damaged, or no snapshot of a service");
     head = file->read_head();
     if (head.at != at) throw std::runtime_error("it has another position than was announced");
     file->replace();
@@ -338,9 +368,14 @@ result<void> snapshots::send(stream& to, const std::shared_future<written_file>&
     const auto& file = *made;
     result<void> done = put({&file_follows, 1});
     std::vector<char> piece(piece_bytes);
+    const clock::time_point began = clock::now();
     for (std::uint64_t offset = 0; done && offset < file->size(); offset += piece_bytes)
       done = put(file->read(offset, piece));
-    return done ? to.finish() : done;
+    if (done) done = to.finish();
+    if (done)
+      around_.log(log_level::info, "has given a copy of its state to " + to.peer() + ": " +
+                                       base::progress_text(file->size(), clock::now() - began));
+    return done;
   } catch (...) {
     return error(errc::internal, exception_text());
   }
@@ -356,6 +391,7 @@ bool snapshots::is_due(clock::time_point now) const {
   const recovered_position& at = books_.at;
   if (path_.empty() || at.history.is_nil()) return false;
   const bool would_close_gap = saved_ + 1 < history_start_ && history_start_ <= at.position + 1;
+  if (synced_.valid() && synced_.wait_for(0s) != std::future_status::ready) return false;
   if (disk_ != nullptr) return would_close_gap || (saved_ != at.position && now >= syncs_at_);
   if (is_writing_) return false;
   if (is_owed_) return now >= retry_at_;
@@ -430,6 +466,7 @@ snapshots::written_file snapshots::write(const snapshot_file::head& head, const 
 
 result<void> snapshots::save() {
   finish();
+  await_sync();
   if (path_.empty() || books_.at.history.is_nil() || (saved_ == books_.at.position && !is_owed_)) return {};
   if (disk_ != nullptr) {
     sync();
@@ -445,6 +482,7 @@ result<void> snapshots::save() {
 void snapshots::finish() {
   writing_ = {};
   giving_ = {};
+  syncing_ = {};
 }
 
 }  // namespace hauberk::machine

@@ -18,6 +18,7 @@
 #include "hauberk/stream.hpp"
 #include "machine/bookkeeping.hpp"
 #include "machine/disk_state.hpp"
+#include "machine/reading_progress.hpp"
 #include "machine/snapshot_file.hpp"
 #include "machine/state_lock.hpp"
 #include "machine/surroundings.hpp"
@@ -74,19 +75,26 @@ class snapshots {
   void begin(const order& wanted);
   /// Of a state on disk. Throws if the program fails.
   void sync();
+  /// The same, but it does not wait if the program allows that. Its failure is then thrown by a later call.
+  void begin_sync();
   /// Waits for all that runs, and saves the state.
   result<void> save();
   /// Waits for all that runs.
   void finish();
   /// The position of the snapshot on the disk; 0 without one.
   [[nodiscard]] position_t saved() const { return saved_; }
-  /// Any thread, as the next.
+  /// Any thread, as the next two.
   [[nodiscard]] account written() const;
   [[nodiscard]] const std::string& path() const { return path_; }
+  /// See `host::activity`.
+  [[nodiscard]] std::string activity() const { return progress_.words(); }
 
  private:
   result<void> load_file(const std::string& path);
   result<void> load_from_program();
+  bool verify(const snapshot_file& file);
+  /// For one that `begin_sync` has begun. Throws if that has failed.
+  void await_sync();
   [[nodiscard]] std::optional<error> refusal_to_replace_state(const recovered_position& by) const;
   result<void> load_mark();
   result<std::optional<recovered_position>> compare_first_states(stream& donor) const;
@@ -121,7 +129,9 @@ class snapshots {
   mutable std::mutex account_mutex_;
   account account_;
   bool has_system_failed_ = false;  ///< the last time, and not the program
-  std::jthread writing_, giving_;
+  reading_progress progress_;
+  std::future<void> synced_;
+  std::jthread writing_, giving_, syncing_;
 };
 
 }  // namespace hauberk::machine

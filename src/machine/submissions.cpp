@@ -1,5 +1,6 @@
 #include "machine/submissions.hpp"
 
+#include <algorithm>
 #include <array>
 #include <random>
 #include <span>
@@ -43,17 +44,22 @@ bool submissions::is_empty() {
   return waiting_.empty();
 }
 
+std::optional<error> submissions::lack_of_room() {
+  const std::lock_guard hold(mutex_);
+  return refusal();
+}
+
 void submissions::await_time(bool is_so) {
   const std::lock_guard hold(mutex_);
   awaits_time_ = is_so;
 }
 
 result<cookie_t> submissions::add(const std::optional<command_id>& id, std::string_view command,
-                                  service::answer then, bool is_awaited) {
+                                  service::answer then, bool is_awaited, clock::time_point deadline) {
   constexpr std::size_t cheap_to_copy = 16U << 10U;
   if (command.size() > cheap_to_copy)
     if (auto why = refusal_of_size(command.size())) return std::move(*why);
-  submission made{id, std::string(command), std::move(then), is_awaited};
+  submission made{id, std::string(command), std::move(then), is_awaited, deadline};
   const std::lock_guard hold(mutex_);
   if (auto why = refusal()) return std::move(*why);
   waiting_.emplace_hint(waiting_.end(), ++last_cookie_, std::move(made));
@@ -65,7 +71,24 @@ result<cookie_t> submissions::add(const std::optional<command_id>& id, std::stri
 std::optional<error> submissions::withdraw(cookie_t cookie) {
   const std::lock_guard hold(mutex_);
   const auto one = waiting_.find(cookie);
-  if (one == waiting_.end()) return std::nullopt;
+  return one == waiting_.end() ? std::nullopt : std::optional(give_up(one));
+}
+
+submissions::clock::time_point submissions::expire(clock::time_point now, std::vector<reply>& due) {
+  const std::lock_guard hold(mutex_);
+  clock::time_point next_deadline = clock::time_point::max();
+  for (auto next = waiting_.begin(); next != waiting_.end();) {
+    const auto one = next++;
+    if (!one->second.then) continue;
+    if (one->second.deadline <= now)
+      due.push_back({std::move(one->second.then), give_up(one)});
+    else
+      next_deadline = std::min(next_deadline, one->second.deadline);
+  }
+  return next_deadline;
+}
+
+error submissions::give_up(place one) {
   one->second.then = nullptr;
   const bool is_open = one->second.is_in_flight || one->second.may_have_happened;
   const std::size_t bytes = envelope::bytes + one->second.command.size();

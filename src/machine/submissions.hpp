@@ -2,6 +2,7 @@
 // (README.md, "Once"). Safe from any thread.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -23,6 +24,7 @@ std::uint64_t draw_session();
 
 class submissions {
  public:
+  using clock = std::chrono::steady_clock;
   static constexpr std::size_t count_max = 16'384, bytes_max = std::size_t{64} << 20U;
 
   struct reply {
@@ -33,8 +35,12 @@ class submissions {
   /// Without an id it goes in this member's own session. Returns the cookie of its broadcasts.
   /// `is_awaited`: `then` only wakes a thread, so it need not wait behind functions of the program.
   result<cookie_t> add(const std::optional<command_id>& id, std::string_view command, service::answer then,
-                       bool is_awaited = false);
+                       bool is_awaited, clock::time_point deadline);
   [[nodiscard]] bool is_empty();
+  /// Why `add` would take no command now.
+  [[nodiscard]] std::optional<error> lack_of_room();
+  /// Withdraws those whose deadline has passed, and adds their replies to `due`. Returns the next deadline.
+  clock::time_point expire(clock::time_point now, std::vector<reply>& due);
   /// Its caller stops waiting. Returns what to tell it, or nothing if it has its reply.
   std::optional<error> withdraw(cookie_t cookie);
 
@@ -59,6 +65,7 @@ class submissions {
     std::string command;
     service::answer then;  ///< empty once it is withdrawn
     bool is_awaited = false;
+    clock::time_point deadline;
     std::uint64_t sent_in = 0;  ///< the session
     bool is_in_flight = false;
     bool may_have_happened = false;
@@ -68,6 +75,8 @@ class submissions {
 
   [[nodiscard]] std::optional<error> refusal() const;
   [[nodiscard]] std::optional<error> refusal_of_size(std::size_t bytes);
+  /// Returns what to tell its caller.
+  error give_up(place one);
   void send_all();
   /// False if it has to wait.
   bool send(place one);

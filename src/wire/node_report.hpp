@@ -94,7 +94,8 @@ struct node_report {
   std::optional<bool> takes_clients{};
   bool is_mariadb = false;  ///< it has the options of such a server
   task_report task{};
-  bool is_open = false;  ///< it admits every node that passes the other checks
+  bool is_open = false;    ///< it admits every node that passes the other checks
+  std::string activity{};  ///< its copies, replays and restores, in words that follow its name
 
   bool operator==(const node_report&) const = default;
 };

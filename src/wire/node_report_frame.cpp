@@ -62,6 +62,7 @@ void put(Frame& frame, const node_report& report) {
   if (!report.task.text.empty()) put_text(into.mutable_task(), report.task.text);
   into.set_is_task_finished(report.task.is_finished);
   into.set_is_open(report.is_open);
+  if (!report.activity.empty()) put_text(into.mutable_activity(), report.activity);
   into.set_is_durable(report.is_durable);
   for (const keeper_report& keeper : report.keepers) {
     KeeperReport& added = *into.add_keepers();
@@ -107,7 +108,8 @@ node_report take(taker& with, const NodeReport& from) {
           from.has_takes_clients() ? std::optional(from.takes_clients()) : std::nullopt,
           from.is_mariadb(),
           {with.reason(from.task()), from.is_task_finished()},
-          from.is_open()};
+          from.is_open(),
+          with.reason(from.activity())};
 }
 
 }  // namespace hauberk::wire

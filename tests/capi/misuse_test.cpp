@@ -83,6 +83,11 @@ std::vector<std::pair<const char*, call>> calls() {
       {"save_left_out", [](group_t g, error_t e) { return hauberk_save_left_out(g, 1, e); }},
       {"report_problem", [](group_t g, error_t e) { return hauberk_report_problem(g, "", e); }},
       {"report_task", [](group_t g, error_t e) { return hauberk_report_task(g, "", 0, e); }},
+      {"leave_async",
+       [](group_t g, error_t e) {
+         return hauberk_leave_async(
+             g, 0, [](void*, const hauberk_error*) {}, nullptr, e);
+       }},
       {"reconnect", [](group_t g, error_t e) { return hauberk_reconnect(g, e); }},
       {"call_when_receivable",
        [](group_t g, error_t e) {

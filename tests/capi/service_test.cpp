@@ -222,5 +222,58 @@ TEST_F(CService, AnswersMistakesWithCodes) {
   EXPECT_EQ(hauberk_service_wait(service_, &why_), HAUBERK_CLOSED);
 }
 
+TEST_F(CService, LivesOnAnEventLoop) {
+  const hauberk_state_machine state = counter();
+  const std::string text = options("db1", "node.state_dir=" + (folder_ / "") + "; pc.bootstrap=yes");
+  ASSERT_EQ(hauberk_service_launch(text.c_str(), &state, nullptr, &service_, &why_), HAUBERK_OK) << why_.text;
+  const auto answer = [&] {
+    std::string told = told_.get_future().get();
+    told_ = {};
+    return told;
+  };
+  const auto tell_code = [](void* context, const hauberk_error* why) {
+    of(context).told_.set_value(std::to_string(why->code));
+  };
+  ASSERT_EQ(hauberk_service_wait_async(service_, HAUBERK_UNTIL_STARTED, 30000, tell_code, this, &why_),
+            HAUBERK_OK);
+  EXPECT_EQ(answer(), "0");
+  const auto tell_session = [](void* context, uint64_t session, const hauberk_error*) {
+    of(context).told_.set_value(std::to_string(session));
+  };
+  ASSERT_EQ(hauberk_service_open_session_async(service_, 30000, tell_session, this, &why_), HAUBERK_OK);
+  const hauberk_command_id id{std::stoull(answer()), 1};
+  const auto tell_result = [](void* context, const hauberk_bytes* result, const hauberk_error* why) {
+    of(context).told_.set_value(result != nullptr ? static_cast<const char*>(result->data) : why->text);
+  };
+  ASSERT_EQ(hauberk_service_submit_async_within(service_, &id, "abc", 3, 30000, tell_result, this, &why_),
+            HAUBERK_OK);
+  EXPECT_EQ(answer(), "3");
+
+  EXPECT_EQ(hauberk_service_transfer_leadership(service_, "db9", 30000, &why_), HAUBERK_BAD_OPTION);
+  EXPECT_EQ(hauberk_service_evict(service_, "db1", "why", 30000, &why_), HAUBERK_REFUSED);
+  EXPECT_EQ(hauberk_service_allow(service_, "db2", 30000, &why_), HAUBERK_OK) << why_.text;
+  EXPECT_EQ(hauberk_service_report_problem(service_, nullptr, &why_), HAUBERK_MISUSE);
+  EXPECT_EQ(hauberk_service_report_task(service_, "a task", 0, &why_), HAUBERK_OK);
+  EXPECT_EQ(hauberk_service_wait_until(service_, 3, 0, &why_), HAUBERK_MISUSE);
+  EXPECT_EQ(hauberk_service_wait_until(service_, HAUBERK_UNTIL_ENDED, 1, &why_), HAUBERK_TIMED_OUT);
+  ASSERT_EQ(hauberk_service_begin_stopping(service_, 30000, &why_), HAUBERK_OK);
+  EXPECT_EQ(hauberk_service_wait_until(service_, HAUBERK_UNTIL_ENDED, 30000, &why_), HAUBERK_OK);
+}
+
+TEST_F(CService, PrepareLogsTheActivityOfTheHost) {
+  hauberk_host host{};
+  host.struct_size = sizeof host;
+  host.context = this;
+  host.activity = [](void*, char* into, size_t size) { (void)std::snprintf(into, size, "loads its tables"); };
+  host.log = [](void* context, int, const char* line) {
+    if (std::string_view(line) == "loads its tables" && of(context).frozen_++ == 0)
+      of(context).told_.set_value(line);
+  };
+  const auto work = [](void* context) {
+    EXPECT_EQ(of(context).told_.get_future().wait_for(std::chrono::seconds(30)), std::future_status::ready);
+  };
+  EXPECT_EQ(hauberk_prepare(options("db1", "").c_str(), &host, work, this, &why_), HAUBERK_OK) << why_.text;
+}
+
 }  // namespace
 }  // namespace hauberk::test

@@ -3,7 +3,11 @@
 #include <gmock/gmock.h>
 #include <unistd.h>
 
+#include <atomic>
+#include <future>
+
 #include "hauberk/group.hpp"
+#include "hauberk/service.hpp"
 #include "tool/running_group.hpp"
 
 namespace hauberk::test {
@@ -71,6 +75,67 @@ TEST_F(Status, ShowsTheTaskOfAProgramAsPlainTextAndStaysWell) {
   ASSERT_TRUE(program->report_task("", true));
   EXPECT_TRUE(shows(R"("task":null,"task_finished":null)", {"--json"}));
   EXPECT_THAT(status(0).out, testing::Not(HasSubstr("finished at")));
+}
+
+/// Its snapshot has 3 MiB. `restore` stops in the middle while `is_slow`.
+struct slow_state : state_machine {
+  std::string apply(std::string_view /*command*/) override { return {}; }
+  void snapshot(std::ostream& to) const override { to << std::string(3U << 20U, 'x'); }
+  void restore(std::istream& from) override {
+    from.ignore(1U << 20U);
+    is_slow.wait(true);
+  }
+  std::atomic<bool> is_slow{true};
+};
+
+TEST_F(Status, ShowsTheProgressOfACopyAtBothEnds) {
+  more_ = "pc.bootstrap=yes\n";
+  write_config(0);
+  more_.clear();
+  write_config(1);
+  auto donor = group::join(hauberk::config::load(config(0)).value());
+  ASSERT_TRUE(donor) << donor.error().text;
+  host hooks{.needs_copy = true};
+  hooks.take_state = [](stream& from, const recovered_position& at) -> result<recovered_position> {
+    std::vector<std::byte> piece(1U << 20U);
+    while (from.read(piece).value() != 0) continue;
+    return at;
+  };
+  auto joiner = std::async(std::launch::async, [&] {
+    return group::join(hauberk::config::load(config(1)).value(), std::nullopt, hooks);
+  });
+  std::optional<event> next;
+  do next = donor->receive();
+  while (!std::holds_alternative<state_request>(next.value()));
+  stream& to = std::get<state_request>(*next).to;
+  ASSERT_TRUE(to.write(std::vector<std::byte>(2U << 20U)));
+  for (const char* line : {"\nn1 gives a copy of its state to n2: 2.0 MiB in ",
+                           "n2 is getting its data, and joins afterwards\n"
+                           "  n2 takes a copy of the state from n1: 2.0 MiB in "})
+    EXPECT_TRUE(eventually([&] { return status(0).out.find(line) != std::string::npos; })) << status(0).out;
+  EXPECT_TRUE(to.finish());
+  EXPECT_TRUE(joiner.get());
+  EXPECT_TRUE(eventually([&] { return status(0).out.find(" copy ") == std::string::npos; }));
+}
+
+TEST_F(Status, ShowsARestoreAtTheStartAndThenWhatTheServiceReports) {
+  const temp_dir state_dir;
+  more_ = "pc.bootstrap=yes\nnode.state_dir=" + (state_dir / "") + "\n";
+  write_config(0);
+  const auto options = hauberk::config::load(config(0)).value();
+  slow_state state;
+  ASSERT_TRUE(service::start(options, state).value().stop());
+  service again = service::launch(options, state).value();
+  ASSERT_TRUE(again.report_problem("its cache is cold"));
+  ASSERT_TRUE(again.report_task("warming up"));
+  const auto shows = [&](const std::string& text) {
+    return eventually([&] { return status(0).out.find(text) != std::string::npos; });
+  };
+  EXPECT_TRUE(shows("n1 restores a snapshot of 3.0 MiB: 1.")) << status(0).out;
+  state.is_slow = false;
+  state.is_slow.notify_all();
+  EXPECT_TRUE(shows("  its cache is cold."));
+  EXPECT_TRUE(shows("\nwarming up: running at n1\n"));
 }
 
 TEST_F(Status, AllIsWell) {

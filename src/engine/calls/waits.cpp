@@ -31,6 +31,20 @@ bool waits::wait_out(std::chrono::milliseconds timeout, bool heeds_host) {
   return end_.has_value();
 }
 
+void waits::call_when_out(std::function<void(result<void>)> answer) {
+  std::unique_lock hold(mutex_);
+  if (!end_) return wait_for_end_.push_back(std::move(answer));
+  hold.unlock();
+  answer(end());
+}
+
+void waits::tell_end(const result<void>& how) {
+  std::unique_lock hold(mutex_);
+  const auto all = std::exchange(wait_for_end_, {});
+  hold.unlock();
+  for (const auto& answer : all) answer(how);
+}
+
 void waits::pause(std::chrono::milliseconds most) {
   std::unique_lock hold(mutex_);
   changed_.wait_for(hold, most);
@@ -66,9 +80,12 @@ void waits::note_troubles(std::vector<std::string> all) {
 }
 
 void waits::note_out(error why) {
-  const std::lock_guard hold(mutex_);
-  end_ = std::move(why);
-  changed_.notify_all();
+  {
+    const std::lock_guard hold(mutex_);
+    end_ = std::move(why);
+    changed_.notify_all();
+  }
+  tell_end(end());
 }
 
 }  // namespace hauberk::engine

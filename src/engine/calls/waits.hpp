@@ -4,6 +4,7 @@
 
 #include <chrono>
 #include <condition_variable>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,6 +21,9 @@ class waits {
  public:
   /// `settings` must outlive it.
   explicit waits(const settings& settings) : settings_(settings) {}
+  waits(const waits&) = delete;
+  waits& operator=(const waits&) = delete;
+  ~waits() { tell_end(error(errc::closed, "the group was destroyed")); }
 
   // Any thread.
 
@@ -27,6 +31,8 @@ class waits {
   result<void> wait_primary(std::chrono::milliseconds timeout);
   /// True once this node is out of the group. `heeds_host`: the host may end this wait.
   bool wait_out(std::chrono::milliseconds timeout, bool heeds_host);
+  /// Calls `answer` with `end()` once this node is out of the group.
+  void call_when_out(std::function<void(result<void>)> answer);
   /// `ask` gets the function that takes the answer, from any thread. Nothing: there was none in time.
   template <typename Answer, typename Ask>
   std::optional<result<Answer>> wait_answer(std::chrono::milliseconds timeout, Ask ask) {
@@ -62,6 +68,8 @@ class waits {
   void note_out(error why);
 
  private:
+  void tell_end(const result<void>& how);
+
   const settings& settings_;
   mutable std::mutex mutex_;
   std::condition_variable changed_;
@@ -69,6 +77,7 @@ class waits {
   bool was_primary_ = false, was_full_ = false;
   std::optional<error> end_;  ///< since this node is out
   std::vector<std::string> troubles_;
+  std::vector<std::function<void(result<void>)>> wait_for_end_;
 };
 
 }  // namespace hauberk::engine

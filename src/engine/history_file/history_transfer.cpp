@@ -222,8 +222,16 @@ void history_transfer::use(past_source_ptr source) {
     settings_.log(base::level::info, "gets what it missed from the history file of " + source_->name() +
                                          ": positions " + std::to_string(at_.position + 1) + " to " +
                                          std::to_string(upto.position));
-  moved_at_ = strand_.now;
+  used_since_ = moved_at_ = strand_.now;
+  payload_bytes_ = 0;
   read_more();
+}
+
+std::string history_transfer::progress() const {
+  if (!source_) return {};
+  const std::string file = source_ == own_ ? "its history file" : "the history file of " + source_->name();
+  return fmt::format("replays {}: position {} of {}, {}", file, at_.position, source_->brings().position,
+                     base::progress_text(payload_bytes_, strand_.now - used_since_));
 }
 
 bool history_transfer::is_for_file_only() const {
@@ -269,6 +277,7 @@ void history_transfer::advance() {
       return ask_next();
     }
     before_ = one.history_after(before_);
+    for (const base::buffer& payload : one.payloads) payload_bytes_ += payload.size();
     if (one.last() <= at_.position) continue;
     at_ = {history_, one.last()};
     filed_ = {one.history_after(filed_.history), one.last()};

@@ -35,6 +35,8 @@ class history_transfer {
   /// As if it had not begun: nobody is told.
   void stop();
   [[nodiscard]] bool is_under_way() const { return is_under_way_; }
+  /// See `activity::words`.
+  [[nodiscard]] std::string progress() const;
   /// Hands over what has come, as far as it is taken.
   void advance();
   void handle_time();
@@ -91,6 +93,8 @@ class history_transfer {
   bool is_reading_ = false, is_last_ = false;
   std::optional<error> why_;                  ///< it cannot go on
   base::time_point heard_at_{}, moved_at_{};  ///< `moved_at_`: since when no record has come
+  base::time_point used_since_{};
+  std::uint64_t payload_bytes_ = 0;  ///< that it has brought since then
 };
 
 }  // namespace hauberk::engine

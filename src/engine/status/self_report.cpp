@@ -53,6 +53,7 @@ wire::node_report self_report::make() const {
   report.is_desynced = spool_.is_desynced();
   report.problem = problem_.empty() ? risk_ : problem_;
   report.task = task_;
+  report.activity = activity_.words();
   report.is_open = roster_.is_open();
   const replica::status& status = counted.group;
   report.takes_clients = !settings_.arbitrator && !status.delays.takes_no_clients && !status.steps_back;

@@ -9,6 +9,7 @@
 #include "engine/delivery/delivery_spool.hpp"
 #include "engine/links/links.hpp"
 #include "engine/links/roster.hpp"
+#include "engine/status/activity.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
 #include "wire/node_report.hpp"
@@ -18,13 +19,14 @@ namespace hauberk::engine {
 class self_report {
  public:
   self_report(const settings& settings, const strand& strand, const numbers& numbers, const links& links,
-              const delivery_spool& spool, const roster& roster)
+              const delivery_spool& spool, const roster& roster, const activity& activity)
       : settings_(settings),
         strand_(strand),
         numbers_(numbers),
         links_(links),
         spool_(spool),
-        roster_(roster) {}
+        roster_(roster),
+        activity_(activity) {}
 
   /// Remembers the changes of a view that is delivered now.
   void note(const replica::view_event& event);
@@ -44,6 +46,7 @@ class self_report {
   const links& links_;
   const delivery_spool& spool_;
   const roster& roster_;
+  const activity& activity_;
   std::deque<wire::membership_change> changes_;
   replica::view_ptr last_view_;  ///< that was noted
   std::string problem_, risk_;

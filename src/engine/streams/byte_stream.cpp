@@ -474,6 +474,12 @@ void byte_stream::set_past(recovered_position upto) {
   at_ = upto;
 }
 
+byte_stream::progress byte_stream::progress_now() const {
+  const lock hold(mutex_);
+  const bool is_all_read = opened_here_ ? has_end_ && read_ == received_ : was_read_;
+  return {read_ + sent_, std::chrono::steady_clock::now() - opened_at_, end_ || is_all_read};
+}
+
 bool byte_stream::gives_state() const {
   const lock hold(mutex_);
   return is_asked_for_state_ && !end_;

@@ -96,6 +96,12 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   void set_past(recovered_position upto);
   /// The other side asked for the state, and it has not ended.
   [[nodiscard]] bool gives_state() const;
+  struct progress {
+    std::uint64_t bytes = 0;  ///< that the application here has read or written
+    base::duration age{};
+    bool is_over = false;  ///< it has ended, or the side that opened it has read all
+  };
+  [[nodiscard]] progress progress_now() const;
   /// Becomes true when the application here begins to use it, and can be read after the stream is gone.
   const std::shared_ptr<std::atomic<bool>> was_used = std::make_shared<std::atomic<bool>>(false);
 
@@ -152,6 +158,7 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   const std::string peer_, purpose_;
   const bool opened_here_;
   const uuid key_;
+  const std::chrono::steady_clock::time_point opened_at_ = std::chrono::steady_clock::now();
 
   mutable std::mutex mutex_;
   std::condition_variable changed_;

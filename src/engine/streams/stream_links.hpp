@@ -71,6 +71,7 @@ class stream_links {
   void end_with(const uuid& process, const error& why);
   /// All that were made by another policy than the one with this digest.
   void end_others(const std::string& policy, const error& why);
+  [[nodiscard]] std::vector<stream_ptr> all() const { return table_.all(); }
 
  private:
   struct peer {

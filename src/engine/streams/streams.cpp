@@ -106,6 +106,14 @@ std::vector<std::pair<uuid, std::shared_ptr<byte_stream>>> streams::broken() con
   return made;
 }
 
+std::vector<std::shared_ptr<byte_stream>> streams::all() const {
+  std::vector<std::shared_ptr<byte_stream>> made;
+  const std::lock_guard hold(mutex_);
+  for (const auto& [key, each] : lasting_)
+    if (auto one = each.one.lock()) made.push_back(std::move(one));
+  return made;
+}
+
 bool streams::any_gives_state() const {
   const std::lock_guard hold(mutex_);
   const auto gives = [](const std::weak_ptr<byte_stream>& each) {

@@ -39,6 +39,8 @@ class streams {
   /// Those that have none now, with the process at their other end.
   [[nodiscard]] std::vector<std::pair<uuid, std::shared_ptr<byte_stream>>> broken() const;
   [[nodiscard]] bool any_gives_state() const;
+  /// Those that somebody still holds, with or without a connection.
+  [[nodiscard]] std::vector<std::shared_ptr<byte_stream>> all() const;
   /// The process at the other end, once its connection is up.
   void note_peer(const byte_stream& of, const uuid& process);
   /// False when `id` is no stream's. The application may have dropped it: then `one` is null.

@@ -1,7 +1,6 @@
 #include "tool/admin/segments.hpp"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -9,17 +8,6 @@
 #include "base/format.hpp"
 
 namespace hauberk::tool {
-namespace {
-
-std::string byte_count_text(std::uint64_t bytes) {
-  constexpr std::array units{"KiB", "MiB", "GiB", "TiB"};
-  std::size_t unit = 0;
-  double count = static_cast<double>(bytes) / 1024;
-  for (; count >= 1024 && unit + 1 < units.size(); ++unit) count /= 1024;
-  return fmt::format("{:.1f} {}", count, units[unit]);
-}
-
-}  // namespace
 
 bool has_segments(std::span<const mesh::member_report> members) {
   std::set<unsigned> segments;
@@ -60,7 +48,7 @@ std::string round_trip_text(std::uint32_t microseconds) {
 std::string traffic_text(std::uint32_t round_trip_us, std::uint64_t sent_bytes,
                          std::uint64_t returned_bytes) {
   return fmt::format("round trip {}, {} there, {} back", round_trip_text(round_trip_us),
-                     byte_count_text(sent_bytes), byte_count_text(returned_bytes));
+                     base::size_text(sent_bytes), base::size_text(returned_bytes));
 }
 
 std::string segment_lines_text(std::span<const mesh::member_report> members) {

@@ -82,6 +82,8 @@ class group_report {
     if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
     if (const auto tasks = monitor::tasks_of(all_); !tasks.empty())
       made += base::join(tasks, "\n", task_line) + "\n\n";
+    for (const monitor::finding& one : all_.findings)
+      if (one.kind == "member_activity") made += one.detail + "\n\n";
     for (const monitor::finding& one : problems_)
       made += fmt::format("{}: {}\n  {}\n  {}\n\n", name_of(one.level), one.title, one.detail, one.advice);
     return made + words() + '\n';
@@ -267,6 +269,7 @@ class group_report {
     made["server_state"] = server_state.empty() ? json() : json(server_state);
     const monitor::member_status* own = own_word_of(one);
     const wire::task_report* task = own == nullptr ? nullptr : own->task();
+    made["activity"] = own == nullptr || own->activity().empty() ? json() : json(own->activity());
     made["task"] = task == nullptr ? json() : json(task->text);
     made["task_finished"] = task == nullptr ? json() : json(task->is_finished);
     made["segment"] = one.links.segment ? json(*one.links.segment) : json();

@@ -45,10 +45,6 @@ unsigned segment_of(const std::string& text) {
   return segment;
 }
 
-std::string size_of(std::uint64_t bytes) {
-  return std::to_string(bytes >> 20U) + "." + std::to_string((bytes >> 10U) % 1024 * 10 / 1024) + " MiB";
-}
-
 /// For one of the only servers that may give the copy.
 void say_waiting(const server& host, const donor_list& list, const std::vector<std::string>& members) {
   const std::string names = base::join(list.names, ",");
@@ -96,7 +92,7 @@ result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel&
     told = os::now();
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(told - begun).count();
     of_.host.log(log_level::info,
-                 what + ": " + size_of(way.bytes()) + " in " + std::to_string(seconds) + " s");
+                 what + ": " + base::size_text(way.bytes()) + " in " + std::to_string(seconds) + " s");
   }
 }
 

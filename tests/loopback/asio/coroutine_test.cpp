@@ -63,6 +63,46 @@ TEST_F(Services, SubmitAndReadInACoroutine) {
   EXPECT_EQ(count, 2U);
 }
 
+asio::awaitable<void> live_on_the_loop(async_service member, std::string& answer) {
+  EXPECT_TRUE(co_await member.async_wait(service::until::started, patience, asio::use_awaitable));
+  const auto session = co_await member.async_open_session(patience, asio::use_awaitable);
+  const command_id id{session.value(), 1};
+  const auto told = co_await member.async_submit(id, "two", patience, asio::use_awaitable);
+  const auto early = co_await member.async_wait(service::until::ended, 10ms, asio::use_awaitable);
+  EXPECT_EQ(early.error().code, errc::timed_out);
+  const auto stopped = co_await member.async_stop(patience, asio::use_awaitable);
+  if (stopped) answer = told.value();
+}
+
+TEST_F(Services, StartAndStopInACoroutine) {
+  begin("a");
+  submit("a", "one");
+  ASSERT_TRUE(try_start("a", {}, {}, service::launch));
+  asio::io_context context;
+  std::string answer;
+  asio::co_spawn(context, live_on_the_loop({context.get_executor(), std::move(at("a"))}, answer),
+                 asio::detached);
+  context.run_for(patience);
+  EXPECT_EQ(answer, "2");
+}
+
+TEST_F(CoroutineAsio, LeaveEndsWhenTheMemberIsOutOrItsTimeIsOver) {
+  asio::io_context context;
+  std::vector<async_group> seats;
+  for (const char* name : {"db1", "db2", "db3"}) seats.push_back(enter(context.get_executor(), name));
+  const auto leave = [&](async_group& seat, std::chrono::milliseconds timeout) {
+    result<void> end = error(errc::internal, "no answer");
+    seat.async_leave(timeout, [&](result<void> with) { end = std::move(with); });
+    context.restart();
+    context.run_for(patience);
+    return end;
+  };
+  EXPECT_TRUE(leave(seats[2], patience));
+  EXPECT_EQ(leave(seats[2], patience).error().code, errc::closed);
+  seats[1]->isolate();
+  EXPECT_EQ(leave(seats[1], 50ms).error().code, errc::timed_out);
+}
+
 TEST_F(CoroutineAsio, ThreeMembersEchoEachOther) {
   asio::io_context context;
   std::vector<std::string> heard[3];

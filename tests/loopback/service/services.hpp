@@ -54,7 +54,9 @@ struct word_list : disk_state_machine {
     store->records.emplace_back(record);
     store->words = words;
   }
+  bool syncs_beside_commands() const override { return while_syncing != nullptr; }
   void sync() override {
+    if (while_syncing) while_syncing();
     if (store->fails_to_sync) throw std::runtime_error("I/O error");
   }
   std::vector<std::string> records() override { return store->records; }
@@ -65,7 +67,7 @@ struct word_list : disk_state_machine {
   std::atomic<std::size_t> members{0};
   std::atomic<int> leads{0};
   std::function<void(std::string_view)> before_apply;
-  std::function<void()> before_snapshot, before_restore, while_frozen;
+  std::function<void()> before_snapshot, before_restore, while_frozen, while_syncing;
   std::atomic<bool> has_empty_part{false};  ///< the stream then drops the words
   mutable std::atomic<int> snapshots{0};
   std::atomic<int> restores{0};
@@ -89,7 +91,8 @@ class Services : public GroupTest {
 
   /// With a new state, as a new process has. The first that is ever started founds the group.
   result<void> try_start(const std::string& name, const std::string& more = {},
-                         const std::function<void(word_list&)>& prepare = {}) {
+                         const std::function<void(word_list&)>& prepare = {},
+                         decltype(&service::start) start = service::start) {
     member& made = members_[name];
     made.handle.reset();
     made.state = std::make_unique<word_list>();
@@ -101,7 +104,7 @@ class Services : public GroupTest {
         config::parse(options(name, "node.state_dir=" + folder_of(name) + "; " + place + common_ +
                                         (peers_.empty() ? "pc.bootstrap=yes; " : "") + more));
     if (!parsed) return parsed.error();
-    auto started = service::start(*parsed, *made.state, hooks_of_(name));
+    auto started = start(*parsed, *made.state, hooks_of_(name));
     if (!started) return started.error();
     made.handle = std::move(*started);
     if (!place.empty()) return {};

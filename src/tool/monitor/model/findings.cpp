@@ -180,11 +180,17 @@ class examination {
                   "Read the log of " + name +
                       ": the network may fail, or the others refuse it, as for a revoked certificate. It "
                       "rejoins by itself once that is mended.");
-    if (member.is == standing::waiting && now_.primaries() > 0)
+    const bool is_joining = member.is == standing::waiting && now_.primaries() > 0;
+    if (is_joining && !member.activity().empty())
+      add_absence(member, "member_loading", " is getting its data, and joins afterwards", member.activity(),
+                  "Wait, and do not stop another member meanwhile.");
+    else if (!member.activity().empty())
+      add(severity::notice, "member_activity", name, name + " is transferring or loading data",
+          member.activity(), "Wait for the end before you stop it.");
+    else if (is_joining)
       add_absence(member, "member_waiting", " runs, but has not joined yet",
-                  cause_of_waiting(member).empty()
-                      ? "It may be receiving a copy of the data, or lack a link to one of the members."
-                      : cause_of_waiting(member),
+                  cause_of_waiting(member).empty() ? "It may lack a link to one of the members."
+                                                   : cause_of_waiting(member),
                   fmt::format("If this lasts, read its {}, which says what it is waiting for.", log_name()));
     if (member.is == standing::member) check_state(member);
     if (!member.own || member.own->said.clock == 0) return;

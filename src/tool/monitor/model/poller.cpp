@@ -40,6 +40,7 @@ void clean(answer& said) {
   clean(said.report->waits_for);
   clean_reason(said.report->problem);
   clean_reason(said.report->task.text);
+  clean_reason(said.report->activity);
   for (wire::keeper_report& keeper : said.report->keepers) clean(keeper.name);
   for (wire::membership_change& change : said.report->changes)
     for (std::string* text : {&change.member, &change.reason}) clean(*text);

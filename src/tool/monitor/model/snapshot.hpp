@@ -76,6 +76,10 @@ struct member_status {
     return own && own->said.report ? &*own->said.report : nullptr;
   }
   [[nodiscard]] bool is_desynced() const { return numbers() != nullptr && numbers()->is_desynced; }
+  /// "n3 takes a copy of the state from n1: …". Empty unless it copies, replays or restores.
+  [[nodiscard]] std::string activity() const {
+    return numbers() == nullptr || numbers()->activity.empty() ? "" : name + " " + numbers()->activity + ".";
+  }
   /// Null if it reports none.
   [[nodiscard]] const wire::task_report* task() const {
     return numbers() == nullptr || numbers()->task.text.empty() ? nullptr : &numbers()->task;

@@ -19,6 +19,7 @@ struct program {
   bool freezes = false;
   std::uint64_t command_bytes_max = 0;
   std::chrono::milliseconds time_step{};
+  bool syncs_beside_commands = false;
   /// Which one each position had. Null where an operator may use a position twice.
   std::shared_ptr<std::map<position_t, std::chrono::milliseconds>> times{};
 };
@@ -60,6 +61,7 @@ class member final : public node, private disk_state_machine {
   }
   void commit(std::string_view record, bool replaces_all) override;
   void sync() override { store_.sync(); }
+  [[nodiscard]] bool syncs_beside_commands() const override { return program_.syncs_beside_commands; }
   std::vector<std::string> records() override { return records_; }
 
   const program program_;

@@ -21,6 +21,9 @@ void with_file(const std::string& path, int flags, Use use) {
   if (cause != 0) throw std::system_error(cause, std::generic_category(), path);
 }
 
+/// The number of bytes follows that were on the disk before this line was written.
+constexpr std::string_view synced_mark = "synced ";
+
 std::string with_checksum(const std::string& line) {
   return fmt::format("{}#{}", line, wire::crc32c(std::as_bytes(std::span(line))));
 }
@@ -39,6 +42,7 @@ void take_commit(const std::string& line, store::contents& into) {
 }  // namespace
 
 store::contents store::recover() {
+  appending_.emplace();
   contents found;
   const std::optional<std::string> all = disk_.read(file);
   if (!all) return found;
@@ -48,10 +52,12 @@ store::contents store::recover() {
   for (std::string stored; std::getline(lines, stored);) {
     const std::string line = stored.substr(0, stored.find('#'));
     is_torn = is_torn || lines.eof() || stored != with_checksum(line);
-    if (is_torn && !lines.eof() && stored == with_checksum("synced")) found = {{}, {}, true};
+    const bool is_mark = !lines.eof() && line.starts_with(synced_mark) && stored == with_checksum(line);
+    if (is_torn && is_mark && std::stoll(line.substr(synced_mark.size())) > sound_bytes)
+      found = {{}, {}, true};
     if (is_torn) continue;
     sound_bytes += std::ssize(stored) + 1;
-    if (line != "synced") take_commit(line, found);
+    if (!is_mark) take_commit(line, found);
   }
   with_file(disk_.path_of(file), O_RDWR, [&](int descriptor) {
     return !is_torn ||
@@ -63,6 +69,7 @@ store::contents store::recover() {
 
 void store::append(const std::string& line) {
   const std::string stored = with_checksum(line) + "\n";
+  const std::lock_guard hold(appending_.value());
   with_file(disk_.path_of(file), O_WRONLY | O_CREAT, [&](int descriptor) {
     return ::pwrite(descriptor, stored.data(), stored.size(), ::lseek(descriptor, 0, SEEK_END)) > 0;
   });
@@ -73,9 +80,12 @@ void store::commit(std::uint32_t content, std::string_view record, bool replaces
 }
 
 void store::sync() {
+  off_t bytes = 0;
+  with_file(disk_.path_of(file), O_RDONLY,
+            [&](int descriptor) { return (bytes = ::lseek(descriptor, 0, SEEK_END)) >= 0; });
   for (const std::string& path : {disk_.path_of(file), disk_.path_of(".")})
     with_file(path, O_RDONLY, [](int descriptor) { return ::fsync(descriptor) == 0; });
-  append("synced");
+  append(fmt::format("{}{}", synced_mark, bytes));
 }
 
 }  // namespace hauberk::simulator::nodes

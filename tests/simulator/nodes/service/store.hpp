@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -34,6 +35,7 @@ class store {
   void append(const std::string& line);
 
   volume& disk_;
+  std::optional<std::mutex> appending_;  ///< new at each start: a process may die while it holds it
 };
 
 }  // namespace hauberk::simulator::nodes

@@ -21,6 +21,7 @@ class service_trial {
     if (chance_.percent(40)) group_.file_of_state = store::file;
     runs.keeps_state_in_file = runs.keeps_state_in_file || group_.file_of_state != nullptr;
     if (chance_.percent(order.has_operator ? 10 : 40)) runs.time_step = 430ms;
+    runs.syncs_beside_commands = order.seed % 2 == 1;
     if (!order.has_operator) runs.times = std::make_shared<decltype(runs.times)::element_type>();
     for (std::size_t i = 0; i < count; ++i)
       members_.emplace_back(group_, has_arbitrator && i + 1 == count, runs);
