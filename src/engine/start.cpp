@@ -196,7 +196,8 @@ result<void> core::start() {
   if (identity.can_replay) identity.on_file = past_.own.beyond(recovered);
   const bool may_take_file = !identity.on_file.history.is_nil();
   const auto on_file = may_take_file ? std::optional(identity.on_file) : std::nullopt;
-  identity.may_bootstrap = !startup::obstacle_to_bootstrap(facts_of_start(on_file));
+  identity.may_bootstrap =
+      !identity.is_unverified && !startup::obstacle_to_bootstrap(facts_of_start(on_file));
   // A database that checks its state says itself whether it has lost one.
   identity.has_lost_state = identity.needs_copy && !settings_.checks_state() &&
                             startup::has_lost_state(facts_of_start(std::nullopt));
