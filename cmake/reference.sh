@@ -22,6 +22,7 @@ Hauberk is an encrypted group transport: all nodes receive the same messages and
 | join a group, broadcast and receive | hauberk::group, hauberk::config, events.hpp | hauberk.h, events.h |
 | give it a log, threads or snapshots | hauberk::host, hauberk::stream | host.h |
 | replicate a state from three functions | hauberk::service | service.h |
+| certify transactions, and commit them in order | certification.hpp, gate.hpp | |
 | use it with Boost.Asio | asio.hpp | |
 
 The manual is in the package hauberk, under /usr/share/doc/hauberk/docs. Begin with programming.md.

@@ -11,7 +11,7 @@ import subprocess
 import xml.etree.ElementTree as ET
 
 COMPILERS = {"c": "gcc-12", "cxx": "g++-12"}  # others spell types otherwise
-ALL_INLINE = "asio.hpp"
+ALL_INLINE = {"asio.hpp", "certification.hpp", "gate.hpp"}
 
 CXX_HEAD = """#include <hauberk/hauberk.hpp>
 #include <hauberk/service.hpp>
@@ -51,7 +51,7 @@ class Library:
         """Of the headers, without comments."""
         return [re.sub(r"/\*.*?\*/|//[^\n]*", "", one.read_text(), flags=re.S)
                 for one in sorted((self.headers / "hauberk").glob(pattern))
-                if one.name != ALL_INLINE]
+                if one.name not in ALL_INLINE]
 
 
 def cxx_types(text):

@@ -51,6 +51,8 @@ OTHERWISE = {
 }
 # Values that C has in another form: as text, as codes, or by name through hauberk_get_metric.
 WITHOUT_STRUCT = {"uuid", "result", "metrics.hpp", "asio.hpp"}
+# Inline helpers for C++ programs: the library has no symbol of these.
+WITHOUT_STRUCT |= {"certification.hpp", "gate.hpp"}
 
 
 def code_of(path):

@@ -68,7 +68,7 @@ void check_lines(const std::string& path, const std::string& text, std::vector<f
 void check_system_use(const std::string& path, const std::string& text, std::vector<finding>& found) {
   static const std::regex replaced(R"(/(os/\w+|sst/tunnel|sst/own_port|options/allow_list)\.[ch]pp$)");
   static const std::regex system(
-      R"(\bstd::(mutex|condition_variable|j?thread|async|promise|\w+_semaphore|this_thread|random_device)\b|_clock::now)");
+      R"(\bstd::(mutex|condition_variable|j?thread|async|promise|\w+_semaphore|this_thread|random_device)\b|_clock::now|\border_gate\b)");
   static const std::regex shell(R"(\bos::|\bgroup\s*[&*]|\bserver\s*[&*]|\bstd::atomic\b)");
   if (std::regex_search(path, replaced)) return;
   const bool is_of_core = path.starts_with("src/wsrep/core/");

@@ -168,7 +168,8 @@ TEST(parts, the_folders_of_the_provider_form_no_cycle) {
 }
 
 TEST(parts, of_the_provider_leave_the_system_to_one_folder) {
-  for (const char* line : {"std::mutex lock;", "auto at = std::chrono::steady_clock::now();"}) {
+  for (const char* line :
+       {"std::mutex lock;", "auto at = std::chrono::steady_clock::now();", "order_gate all;"}) {
     EXPECT_NE(said_of_parts({{"src/wsrep/node/a.cpp", line}}), "") << line;
     EXPECT_EQ(said_of_parts({{"src/wsrep/os/a.cpp", line}}), "") << line;
   }

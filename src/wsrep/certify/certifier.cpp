@@ -6,12 +6,17 @@
 namespace hauberk::wsrep {
 namespace {
 
-template <typename Then>
-void each_path(const wire::Message& said, Then then) {
-  for (const auto one : said.shared()) then(one, abi::shared);
-  for (const auto one : said.reference()) then(one, abi::reference);
-  for (const auto one : said.update()) then(one, abi::update);
-  for (const auto one : said.exclusive()) then(one, abi::exclusive);
+certification_keys keys_of(const wire::Message& said) {
+  const auto span_of = [](const auto& hashes) {
+    return std::span(hashes.data(), static_cast<std::size_t>(hashes.size()));
+  };
+  return {span_of(said.shared()), span_of(said.reference()), span_of(said.update()),
+          span_of(said.exclusive())};
+}
+
+/// DDL conflicts with the transactions of its own server, too.
+std::uint32_t lock_holder(std::uint32_t sender, const wire::Message& said) {
+  return (said.flags() & abi::isolated) != 0 ? certification_index::without_locks : sender;
 }
 
 }  // namespace
@@ -23,9 +28,8 @@ void certifier::start(position_t after) {
 }
 
 void certifier::forget(position_t upto) {
-  young_ = std::make_unique<generation>(upto);
-  old_ = std::make_unique<generation>(upto);
-  known_after_ = complete_after_ = upto;
+  clear(upto);
+  complete_after_ = upto;
   missing_paths_ = 0;
   refused_.clear();
   alone_ = std::max(alone_, upto);
@@ -36,22 +40,22 @@ void certifier::describe(wire::Checkpoint& into) const {
   into.set_after(complete_after_);
   position_t before = complete_after_;
   for (const position_t one : refused_) into.add_refused(one - std::exchange(before, one));
-  into.set_old_after(known_after_);
-  into.set_young_after(young_->after);
-  into.set_young_paths(young_->paths.size() + missing_paths_);
+  into.set_old_after(horizon());
+  into.set_young_after(young().after);
+  into.set_young_paths(young().keys.size() + missing_paths_);
 }
 
 void certifier::describe_paths(wire::Checkpoint& into) const {
-  for (const auto& [path, touched] : young_->paths) into.add_young_hashes(path);
+  for (const auto& [path, touched] : young().keys) into.add_young_hashes(path);
 }
 
 void certifier::resume(const wire::Checkpoint& from, position_t after) {
   forget(from.old_after());
-  young_ = std::make_unique<generation>(from.young_after());
+  begin_generation(from.young_after());
   complete_after_ = after;
   if (after > from.young_after()) {
-    for (const std::uint64_t path : from.young_hashes()) (void)young_->paths[path];
-    missing_paths_ = from.young_paths() - std::min<std::size_t>(from.young_paths(), young_->paths.size());
+    for (const std::uint64_t path : from.young_hashes()) (void)young().keys[path];
+    missing_paths_ = from.young_paths() - std::min<std::size_t>(from.young_paths(), young().keys.size());
   }
   position_t at = from.after();
   for (const std::uint64_t distance : from.refused()) {
@@ -62,7 +66,7 @@ void certifier::resume(const wire::Checkpoint& from, position_t after) {
 
 verdict certifier::recall(position_t at, std::uint32_t sender, const wire::Message& said) {
   if (std::ranges::binary_search(refused_, at)) return verdict::refused;
-  remember(at, sender, said);
+  remember(at, keys_of(said), lock_holder(sender, said));
   return verdict::passed;
 }
 
@@ -74,21 +78,21 @@ judgement certifier::judge(position_t at, std::uint32_t sender, const wire::Mess
 }
 
 bool certifier::falls_short_of(const wire::Message& said, std::size_t paths) const {
-  if (missing_paths_ != 0 && young_->paths.size() + missing_paths_ + paths >= limits_.paths) return true;
+  if (missing_paths_ != 0 && young().keys.size() + missing_paths_ + paths >= limits().keys) return true;
   const bool is_tested = (said.flags() & (abi::isolated | abi::rolls_back)) == 0;
-  return is_tested && said.seen() >= known_after_ && said.seen() < complete_after_;
+  return is_tested && said.seen() >= horizon() && said.seen() < complete_after_;
 }
 
 judgement certifier::decide(position_t at, std::uint32_t sender, const wire::Message& said,
                             std::optional<bool> is_refused) {
   const auto is = [&](abi::flag one) { return (said.flags() & one) != 0; };
   const bool is_tested = !is(abi::isolated) && !is(abi::rolls_back);
-  judgement made{verdict::passed, std::max(known_after_, alone_)};
-  if (is_tested && is_whole_ && said.seen() < known_after_) return {verdict::too_old, 0};
+  if (is_tested && is_whole_ && said.seen() < horizon()) return {verdict::too_old, 0};
   if (is_tested && said.seen() < complete_after_) is_whole_ = false;
   if (is_tested && !is_whole_ && !is_refused) return {verdict::unknown, 0};
-  each_path(said, [&](auto path, auto how) { weigh(path, how, sender, said.seen(), made); });
-  if (!is_tested) made.what = verdict::passed;
+  const certification found = check(keys_of(said), said.seen(), sender);
+  judgement made{verdict::passed, std::max(found.depends_on, alone_)};
+  if (is_tested && found.result == certification_result::conflict) made.what = verdict::refused;
   if (is_tested && !is_whole_) made.what = *is_refused ? verdict::refused : verdict::passed;
   if (made.what != verdict::passed) return made;
 
@@ -97,79 +101,21 @@ judgement certifier::decide(position_t at, std::uint32_t sender, const wire::Mes
   // A part of a transaction comes after the parts before it.
   if (is(abi::isolated) || is(abi::runs_alone) || !is(abi::begins)) made.after = at - 1;
   if (is(abi::isolated) || is(abi::runs_alone)) alone_ = at;
-  remember(at, sender, said);
-  make_room(at);
+  add_passed(at, sender, said);
   return made;
 }
 
-// Two that exclude one another: what the other one did is a conflict where it was not seen and is another
-// server's; where it was, or is the same server's, whose own locks keep the order, this one waits for it.
-void certifier::weigh(std::uint64_t path, abi::key_type how, std::uint32_t sender, position_t seen,
-                      judgement& so_far) const {
-  const auto excludes = [&](const touch& found) {
-    if (found.at > seen && found.sender != sender) so_far.what = verdict::refused;
-    so_far.after = std::max(so_far.after, found.at);
-  };
-  const auto precedes = [&](position_t found) { so_far.after = std::max(so_far.after, found); };
-  for (const generation* one : {young_.get(), old_.get()}) {
-    const auto at = one->paths.find(path);
-    if (at == one->paths.end()) continue;
-    const touches& found = at->second;
-    excludes(found.exclusive);
-    switch (how) {
-      case abi::shared:
-      case abi::reference:
-        precedes(found.update.at);
-        break;
-      case abi::update:
-        excludes(found.update);
-        precedes(std::max(found.reference.at, found.shared));
-        break;
-      case abi::exclusive:
-        excludes(found.update);
-        excludes(found.reference);
-        excludes(found.other_reference);
-        precedes(found.shared);
-        break;
-    }
-  }
-}
-
-void certifier::remember(position_t at, std::uint32_t sender, const wire::Message& said) {
-  const touch by{at, (said.flags() & abi::isolated) != 0 ? 0 : sender};
-  generation& into = at > young_->after ? *young_ : *old_;
-  each_path(said, [&](auto path, auto how) { remember(into.paths[path], how, by); });
-}
-
-void certifier::remember(touches& known, abi::key_type how, touch by) {
-  switch (how) {
-    case abi::shared:
-      known.shared = by.at;
-      break;
-    case abi::reference:
-      if (known.reference.sender != by.sender) known.other_reference = known.reference;
-      known.reference = by;
-      break;
-    case abi::update:
-      known.update = by;
-      break;
-    case abi::exclusive:
-      known.exclusive = by;
-      break;
-  }
-}
-
-void certifier::make_room(position_t at) {
-  if (at - young_->after < limits_.positions && young_->paths.size() < limits_.paths) {
+void certifier::add_passed(position_t at, std::uint32_t sender, const wire::Message& said) {
+  const position_t young_after = young().after;
+  add(at, keys_of(said), lock_holder(sender, said));
+  if (young().after == young_after) {
     // Other servers may begin a generation here.
-    if (young_->paths.size() + missing_paths_ >= limits_.paths) is_whole_ = false;
+    if (young().keys.size() + missing_paths_ >= limits().keys) is_whole_ = false;
     return;
   }
-  known_after_ = young_->after;
-  complete_after_ = std::max(complete_after_, known_after_);
+  complete_after_ = std::max(complete_after_, horizon());
   missing_paths_ = 0;
   refused_.erase(refused_.begin(), std::ranges::upper_bound(refused_, complete_after_));
-  old_ = std::exchange(young_, std::make_unique<generation>(at));
 }
 
 }  // namespace hauberk::wsrep

@@ -1,15 +1,12 @@
-// Certification: which transactions of the stream are void, because one before them that their server had not
-// seen touched the same. It looks at the stream alone, so all servers judge alike, without a word about it.
+// Certifies the server's transactions with the library's index. It adds the flags of the wsrep interface, and
+// knows when an index that was rebuilt from a checkpoint lacks too much to decide by itself.
 #pragma once
 
 #include <cstdint>
 #include <deque>
-#include <memory>
-#include <memory_resource>
 #include <optional>
-#include <unordered_map>
 
-#include "hauberk/types.hpp"
+#include "hauberk/certification.hpp"
 #include "wsrep/certify/write_set.hpp"
 
 namespace hauberk::wsrep {
@@ -26,16 +23,11 @@ struct judgement {
   position_t after = 0;  ///< it may be applied beside others once everything up to here has been
 };
 
-/// Of one generation of the index. Verdicts depend on these, so they are the same at all servers.
-struct index_limits {
-  position_t positions = 32'768;
-  std::size_t paths = 1'000'000;
-};
+using index_limits = certification_limits;
 
-/// Remembers who touched what for one generation at least.
-class certifier {
+class certifier : private certification_index {
  public:
-  explicit certifier(index_limits limits = {}) : limits_(limits) {}
+  explicit certifier(index_limits limits = {}) : certification_index(0, limits) {}
 
   /// What was up to this position is not known here, and others may remember it: until `forget`, they judge.
   void start(position_t after);
@@ -59,44 +51,21 @@ class certifier {
   /// verdict.
   void set_optimistic(bool is_so) noexcept { is_optimistic_ = is_so; }
 
-  [[nodiscard]] position_t known_after() const noexcept { return known_after_; }
+  [[nodiscard]] position_t known_after() const noexcept { return horizon(); }
   /// It judges by itself. False between `start` and `forget`.
   [[nodiscard]] bool is_whole() const noexcept { return is_whole_; }
   /// Whether a rebuilt index may cease to be whole at that later transaction. `paths`: at most so many come
   /// until then.
   [[nodiscard]] bool falls_short_of(const wire::Message& said, std::size_t paths) const;
-  [[nodiscard]] std::size_t size() const noexcept { return young_->paths.size() + old_->paths.size(); }
+  using certification_index::size;
 
  private:
-  struct touch {
-    position_t at = 0;
-    std::uint32_t sender = 0;  // 0: a change that runs alone and always passes
-  };
-  struct touches {
-    touch exclusive, update, reference;
-    touch other_reference;  // the newest of another sender than `reference`
-    position_t shared = 0;
-  };
-  struct generation {
-    explicit generation(position_t begins_after) : after(begins_after) {}
-    position_t after;
-    std::pmr::monotonic_buffer_resource memory;  // given back as a whole
-    std::pmr::unordered_map<std::uint64_t, touches> paths{&memory};
-  };
-
   judgement decide(position_t at, std::uint32_t sender, const wire::Message& said,
                    std::optional<bool> is_refused);
-  void weigh(std::uint64_t path, abi::key_type how, std::uint32_t sender, position_t seen,
-             judgement& so_far) const;
-  void remember(position_t at, std::uint32_t sender, const wire::Message& said);
-  static void remember(touches& known, abi::key_type how, touch by);
-  void make_room(position_t at);
+  /// `add`, for an index that may lack keys.
+  void add_passed(position_t at, std::uint32_t sender, const wire::Message& said);
 
-  index_limits limits_;
-  std::unique_ptr<generation> young_ = std::make_unique<generation>(0),
-                              old_ = std::make_unique<generation>(0);
-  position_t known_after_ = 0;
-  position_t complete_after_ = 0;   // the index lacks what came before; at least `known_after_`
+  position_t complete_after_ = 0;   // the index lacks what came before; at least `horizon`
   std::size_t missing_paths_ = 0;   // of the young generation, at most
   std::deque<position_t> refused_;  // behind `complete_after_`
   position_t alone_ = 0;            // the last one that runs alone: all after it wait for it

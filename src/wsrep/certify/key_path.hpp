@@ -7,12 +7,15 @@
 #include <span>
 #include <vector>
 
+#include "hauberk/certification.hpp"
 #include "wsrep/server/abi.hpp"
 
 namespace hauberk::wsrep {
 
-/// Of a path from its first part on; the same at all servers of any version.
-[[nodiscard]] std::uint64_t hash_part(std::uint64_t parent, const void* bytes, std::size_t size) noexcept;
+[[nodiscard]] inline std::uint64_t hash_part(std::uint64_t parent, const void* bytes,
+                                             std::size_t size) noexcept {
+  return hash_key({static_cast<const char*>(bytes), size}, parent);
+}
 
 struct touched {
   std::uint64_t path;

@@ -219,7 +219,7 @@ class trial {
 
   // Nothing may be lost, whatever the servers sync.
   void draw_keepers() {
-    site_.sizes.index.paths = pick<std::size_t>(chance_, {10, 11, 1000});
+    site_.sizes.index.keys = pick<std::size_t>(chance_, {10, 11, 1000});
     site_.sizes.checkpoints.kept_bytes = pick<std::uint64_t>(chance_, {0, 0, 1 << 20});
     site_.syncs_commits = chance_.percent(20);
     if (drawn_.machines >= 3 && !drawn_.has_arbitrator && chance_.percent(40)) bad_disk_ = any();
