@@ -19,7 +19,8 @@ parts=()
 for target in "${@:-all}"; do
   case $target in
     hauberk_static | hauberk_shared) parts+=(library) ;;
-    hauberk_tool | replicated_map | shared_folder | provider_skeleton) parts+=(tool) ;;
+    hauberk_tool | replicated_map | shared_folder) parts+=(tool) ;;
+    table_store) parts+=(tool libsqlite3-dev) ;;
     hauberk_wsrep) parts+=(provider) ;;
     link_bench | micro_bench | group_bench | provider_bench | service_bench | delay_line) parts+=(bench) ;;
     *) parts+=(tests) ;;

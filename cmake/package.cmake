@@ -46,8 +46,9 @@ if(HAUBERK_TOOL)
   set(CPACK_DEBIAN_TOOL_PACKAGE_SUGGESTS mariadb-client)  # for hauberk-change-over
   install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/hauberk COMPONENT tool EXCLUDE_FROM_ALL)
   # The other pages that the manual links to.
-  file(GLOB_RECURSE pages RELATIVE ${PROJECT_SOURCE_DIR} src/*.md tests/*.md bench/*.md examples/*.md proto/*)
-  foreach(page README.md examples/provider_skeleton.cpp tests/mariadb/suites/differs.tsv src/tool/monitor/alerts.yml ${pages})
+  file(GLOB_RECURSE pages RELATIVE ${PROJECT_SOURCE_DIR} src/*.md tests/*.md bench/*.md examples/*.md
+    examples/table_store/* proto/*)
+  foreach(page README.md tests/mariadb/suites/differs.tsv src/tool/monitor/alerts.yml ${pages})
     get_filename_component(folder ${page} DIRECTORY)
     install(FILES ${page} DESTINATION share/doc/hauberk/${folder} COMPONENT tool EXCLUDE_FROM_ALL)
   endforeach()

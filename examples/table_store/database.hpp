@@ -1,0 +1,57 @@
+// The database under the provider: one SQLite file with the rows, their position in the log, and what the
+// certification index needs after a restart. Every commit changes all three together, so they fit each other
+// after any crash. Failures are thrown.
+#pragma once
+
+#include <functional>
+#include <iosfwd>
+#include <memory>
+
+#include "write_set.hpp"
+
+struct sqlite3;
+
+namespace table_store {
+
+/// Reads the database as it was when the reader was made, whatever is committed later. For one thread at a
+/// time.
+class reader {
+ public:
+  explicit reader(const std::string& path);
+
+  /// That of a new database is `recovered_position{}`.
+  [[nodiscard]] hauberk::recovered_position position() const;
+  [[nodiscard]] position_t horizon() const;
+  /// The write sets after the horizon that have passed certification, in the order of the log.
+  void each_certified(const std::function<void(position_t, const key_hashes&)>& visit) const;
+
+  [[nodiscard]] row_value get(const row_id& row) const;
+  [[nodiscard]] std::map<std::string, std::string> scan(const std::string& table) const;
+  /// Writes all of the above, for `database::restore`.
+  void dump(std::ostream& to) const;
+
+ private:
+  std::shared_ptr<sqlite3> connection_;
+};
+
+/// `read` is for any thread, and the other calls are for one thread at a time.
+class database {
+ public:
+  explicit database(std::string path);
+
+  [[nodiscard]] reader read() const { return reader(path_); }
+
+  /// Moves on to the next position. `passed` is null if that changes no rows. It does not wait for the disk,
+  /// so a power cut may take the last commits.
+  void commit(const hauberk::recovered_position& position, const write_set* passed, position_t horizon);
+  /// Waits until all commits are on the disk.
+  void sync();
+  /// Replaces everything by a dump, or nothing if it throws.
+  void restore(std::istream& dump);
+
+ private:
+  const std::string path_;
+  const std::shared_ptr<sqlite3> connection_;
+};
+
+}  // namespace table_store
