@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A table store that takes writes at all three nodes. Two clients change the same row, and the first commit wins. Then
 # all nodes are killed, and come back. What is missing is built first.   examples/table_store.sh
+# shellcheck source=/dev/null disable=SC2154  # nodes.sh sets `names` and `work`
 source "$(dirname "${BASH_SOURCE[0]}")/nodes.sh"
 prepare table_store
 

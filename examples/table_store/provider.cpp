@@ -14,7 +14,7 @@ namespace {
 using namespace std::chrono_literals;
 using clock = std::chrono::steady_clock;
 
-constexpr auto client_timeout = 10s;
+constexpr auto client_timeout = 10s, rejoin_pause = 1s;
 constexpr int appliers = 2;
 constexpr position_t positions_between_syncs = 1'000;
 /// A transaction may fail as too old once 1,000 positions have passed since it began.
@@ -251,7 +251,7 @@ hauberk::result<void> provider::run(hauberk::config options, const std::stop_tok
       if (code != hauberk::errc::timed_out && code != hauberk::errc::state_transfer_needed)
         return group.error();
       log("tries again to join: " + group.error().text);
-      std::this_thread::sleep_for(1s);
+      std::this_thread::sleep_for(rejoin_pause);
       continue;
     }
     const hauberk::farewell farewell = serve(*group, stop);
@@ -263,6 +263,7 @@ hauberk::result<void> provider::run(hauberk::config options, const std::stop_tok
     const auto without_bootstrap = hauberk::config::parse(group->options() + "pc.bootstrap=no");
     if (!without_bootstrap) return without_bootstrap.error();
     options = *without_bootstrap;
+    if (farewell.reason != hauberk::errc::state_transfer_needed) std::this_thread::sleep_for(rejoin_pause);
   }
   database_.sync();
   return {};
