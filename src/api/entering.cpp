@@ -47,7 +47,7 @@ void tell_loss(const replica::view& by, const recovered_position& has, const rep
     return words(
         base::level::error,
         "a copy now replaces the tables of this server, on which Galera may have run up to position " +
-            std::to_string(has.position) + ". What only they have may have been acknowledged");
+            std::to_string(has.position) + ". Commits that only they have may have been acknowledged");
   // A view names only its last histories. A member that was away for longer is merely behind.
   const bool is_forgotten = by.forks.size() >= base::limits::forks_max && by.shares(has) == 0 &&
                             !file.is_empty() && file.newest()->origin() == by.origin() &&
@@ -89,7 +89,7 @@ void tell_unplaced_loss(const replica::view& by, const replica::record& file, co
   if (!was_forced_since(by, file)) return;
   words(base::level::error,
         "the group was forced while this node was away, and the position of this node's state is not known. "
-        "What only that state has may have been acknowledged, and a copy now replaces it");
+        "Commits that only this state has may have been acknowledged, and a copy now replaces it");
 }
 
 engine::donor_wishes wishes_of(const host& hooks) {
@@ -182,8 +182,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     if (!source && source.error().code == errc::timed_out && who.is_refused && tries == 1 &&
         (who.was_keeper || (*guest)->was_keeper())) {
       words(base::level::info,
-            "its durable group gives no copy without a quorum of keepers: this node joins as an arbitrator "
-            "until it has one, so that its history file counts");
+            "its durable group gives no copy without a quorum of keepers: this node acts as an arbitrator "
+            "until the quorum is back, so that its history file counts");
       guest.reset();
       started = engine::engine::start(as_stand_in(how));
       if (!started) return started.error();
@@ -194,8 +194,9 @@ result<recovered_position> take_state(const config::values& from, const base::lo
       words(base::level::info, source.error().text);
       return error(errc::timed_out, source.error().text);
     }
+    const bool is_first_look = !who.is_refused && timeout < patience;  // a new group has no donor yet
     if (!source && source.error().code == errc::timed_out)
-      words(base::level::info,
+      words(is_first_look ? base::level::debug : base::level::info,
             "has no copy of the state yet: " + source.error().text +
                 ". If members run, check the firewall, and their gmcast.listen_addr and node.address");
     if (!source) return source.error();

@@ -89,7 +89,7 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       return error(errc::bad_option, "host::card has more than 512 bytes");
     net::keep_standard_files();
     const std::shared_ptr<callbacks> program = callbacks::adopt(hooks);
-    const base::logger words(hooks.write);
+    const base::logger words(hooks.write, base::level::debug);
     const history_replay named_replay = named("the function `replay` of join", replay);
     const config::values& values = options.inside();
     values.tell(words);

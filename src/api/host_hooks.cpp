@@ -13,7 +13,8 @@ namespace {
 
 // One line a message, written at once: several nodes may share the terminal.
 void to_stderr(const log_line& line) {
-  static constexpr std::array<const char*, 4> names{"error", "warning", "info", "debug"};
+  static constexpr std::array<const char*, 3> names{"error", "warning", "info"};
+  if (line.level == log_level::debug) return;
   std::timespec now{};
   std::timespec_get(&now, TIME_UTC);
   std::tm local{};

@@ -93,13 +93,17 @@ void core::deliver(replica::view_event& one) {
   delivery_.learn(*one.what);
   connections_.look_soon();  // the quorum rests on other certificates now
   const auto is_linked = [this](const uuid& process) { return links_.connection_of(process).has_value(); };
-  settings_.log(one.primary ? base::level::info : base::level::warning, describe(one, is_linked),
+  const replica::view& now = *one.what;  // one that changes only weights or keepers reads like the last
+  const bool is_news =
+      one.resumed || now.joined.size() + now.left.size() + now.lost.size() + now.evicted.size() != 0;
+  const base::level of_primary = is_news ? base::level::info : base::level::debug;
+  settings_.log(one.primary ? of_primary : base::level::warning, describe(one, is_linked),
                 {{"view", std::to_string(one.what->number)},
                  {"members", names_of(one.what->members)},
                  {"primary", one.primary ? "yes" : "no"},
                  {"position", std::to_string(one.position)}});
   report_.note(one);
-  if (one.what->find_process(settings_.meshing.self) != nullptr) durability_.note_members(*one.what);
+  if (now.find_process(settings_.meshing.self) != nullptr) durability_.note_members(now);
   if (one.primary && one.what->find_process(settings_.meshing.self) != nullptr) evict_flapping(*one.what);
   delivery_.stage(std::move(one));
 }

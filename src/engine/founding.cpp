@@ -82,7 +82,9 @@ void founding::handle_time() {
   if (strand_.now >= tells_at_) {
     tells_at_ = strand_.now + reminders::period;
     const std::string words = why ? words_for(*why) : "";
-    if (why) settings_.log(base::level::warning, words);
+    using enum startup::cause;
+    const bool is_first_start = why && (why->is == expected_missing || why->is == first_expected_waits);
+    if (why) settings_.log(is_first_start ? base::level::info : base::level::warning, words);
     // What each address has answered says more than that.
     trouble_ = why && why->is == startup::cause::no_member_found ? "" : words;
   }

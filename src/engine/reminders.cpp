@@ -13,7 +13,7 @@ constexpr std::size_t reasons_max = 9;  // in one line
 
 std::string how_to_force(replica::reader of) {
   return ". If the others are gone for good, " + replica::words_for(replica::advice::force_running, of) +
-         "; what only they have is lost then";
+         ". Commits that only they have are then lost";
 }
 
 std::string listed(const std::vector<std::string>& all, const std::string& between) {
@@ -53,9 +53,8 @@ void reminders::handle_time(bool is_catching_up) {
     return settings_.log(
         base::level::warning,
         waited + "the history files of " + failed +
-            ", which do not count: see their logs. The group goes on by itself once their disks "
-            "have room and work. If those files are lost, force a primary at the member with the newest "
-            "data");
+            ", which do not count: see their logs. The group goes on by itself once their disks have room "
+            "and work. If those files are lost, force a primary at the member with the newest data");
   // The loss itself has been a warning.
   settings_.log(base::level::info,
                 waited + (lacks_quorum ? "a quorum" : "links with all members") + ": " +

@@ -234,7 +234,8 @@ void mesh::machine::lost(time_point now, const uuid& process, const link_state& 
     }
   }
   if (spare) return use(state, *spare);
-  words(base::level::info, "mesh: the link to " + state.name + " ended: " + why.text,
+  words(why.code == errc::closed ? level_for(process) : base::level::info,
+        "mesh: the link to " + state.name + " ended: " + why.text,
         {{"peer", state.name}, {"address", state.address}});
   const bool told_duplicate = why.text.find(words_duplicate) != std::string::npos;
   for (auto& [address, entry] : addresses.all()) {

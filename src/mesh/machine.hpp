@@ -66,6 +66,10 @@ struct mesh::machine {
     return addresses.obtain(address, due, [this](const uuid& owner) { return is_linked(owner); });
   }
 
+  /// Links with nodes that are not members come and go at every start.
+  [[nodiscard]] base::level level_for(const uuid& process) const {
+    return members.contains(process) ? base::level::info : base::level::debug;
+  }
   [[nodiscard]] std::string stolen_from(const uuid& process, const std::string& name) const;
   void seed(time_point now, const std::vector<std::string>& seeds);
   void learn_hello(time_point now, const std::string& address, const hello& peer);

@@ -53,7 +53,8 @@ void mesh::machine::note(const std::string& address, book_entry& entry, failure 
     words(level, "mesh: the link to " + owner.name +
                      " cannot be replaced by a new one yet, the old one stays: " + text);
   } else {
-    words(base::level::info, "mesh: no link to " + address + ": " + text,
+    words(why == failure::rejected ? base::level::info : level_for(entry.owner),
+          "mesh: no link to " + address + ": " + text,
           {{"address", address},
            {"dial", why == failure::rejected ? "rejected" : "unreachable"},
            {"cause", text}});
@@ -145,7 +146,7 @@ void mesh::handle_up(time_point now, connection_id id, bool dialled, const std::
   if (entry != nullptr) m.answered(*address, *entry, peer);
   m.learn_hello(now, reachable_address(peer.address, remote), peer);
   m.learn_seen(now, peer.process, at_host(address.value_or(peer.address), remote), address.has_value());
-  m.words(base::level::info,
+  m.words(m.level_for(peer.process),
           "mesh: linked to " + peer.name + " (" + short_name(peer.process) + ", " +
               (dialled ? "dialled" : "accepted") + ")",
           {{"peer", peer.name}, {"address", reachable_address(peer.address, remote)}});

@@ -139,10 +139,10 @@ bool view::has_missed(const own_view& its) const {
 
 std::string view::refusal_for(const joining_terms& terms, position_t end) const {
   const std::string ways =
-      ". To keep the data, stop the running group, and start the nodes that have them first: what only the "
-      "running group has is lost then. If those wait "
-      "for a node of the stopped group, leave that down, and force the newest of them. To give the data "
-      "up, start it once with pc.accept_history=";
+      ". To keep the data, stop the running group, and start the nodes with these data first: commits that "
+      "only the running group has are then lost. If these nodes wait for a node of the stopped group, leave "
+      "that node down, and force the newest of them. To give the data up, start it once with "
+      "pc.accept_history=";
   for (const recovered_position& rival : terms.rivals)
     if (continues(rival))
       return "it has the data of the other side of a split brain" + ways + to_string(rival.history);
@@ -152,8 +152,8 @@ std::string view::refusal_for(const joining_terms& terms, position_t end) const 
   const bool has_got_further = terms.any_from != 0 && end >= terms.any_from;
   if (!is_related && !has_got_further)
     return std::string("it has the data of a ") + (terms.any_from == 0 ? "durable" : "longer-lived") +
-           " group, and the running group has nothing in common with that one: it was begun at a node that "
-           "was empty, or had other data" +
+           " group, and the running group has nothing in common with that one: it was bootstrapped at a node "
+           "that was empty, or had other data" +
            ways + to_string(origin());
   if (!terms.own || is_known(terms.own->replacement) || !has_missed(*terms.own)) return {};
   return "it has data that the running group lacks: one of the two has gone on without the other, by force, "

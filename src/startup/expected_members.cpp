@@ -43,7 +43,7 @@ std::string expected_members::missing(const facts& of, const linked_peers& links
     const bool is_linked = linked != links.end();
     const bool is_ready = name == of.name || (is_linked && new_.contains(linked->second));
     if (!is_ready)
-      all.push_back(name + (is_linked ? " (linked, but it does not ask to join)" : " (no link)"));
+      all.push_back(name + (is_linked ? " (linked, but it has not asked to join yet)" : " (no link)"));
   }
   for (const auto& [name, process] : links)
     if (undecided_.contains(process) && std::ranges::find(of.expected, name) == of.expected.end())

@@ -14,8 +14,8 @@ constexpr const char* how_to_lend =
 
 // Else the advice to start as usual would lead to the same refusal.
 constexpr const char* how_to_join =
-    "an empty wsrep_cluster_address (gcomm://) asks for one at every start, so list all servers there. "
-    "Also, ";
+    "an empty wsrep_cluster_address (gcomm://) asks for a bootstrap at every start, so list all servers "
+    "there. Also, ";
 
 std::string cause_of_refusal(const reason& why, const setting& of) {
   const auto then = [&](advice step) { return replica::words_for(step, of.reader); };
@@ -32,8 +32,8 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
   if (why.is == cause::not_last_to_leave)
     return fmt::format(
         "this node was not the last to leave its group. Its state file {} has view {} of history {} with {}, "
-        "and "
-        "their state may be newer. After a crash {}: the group re-forms by itself. After an orderly stop {}",
+        "and their state may be newer. After a crash {}: the group re-forms by itself. After an orderly stop "
+        "{}",
         of.state_file, why.view, history, why.names, then(advice::start_all), then(advice::bootstrap_last));
   if (why.is == cause::past_unknown)
     return fmt::format(
@@ -43,22 +43,18 @@ std::string cause_of_refusal(const reason& why, const setting& of) {
   if (why.is == cause::history_lost)
     return fmt::format(
         "this node has crashed in a durable group, and its history file {} was lost, moved or damaged since. "
-        "That had the commits after position {}. Put it back or correct gcache.dir, or else {}",
+        "That file had the commits after position {}. Put it back or correct gcache.dir, or else {}",
         of.history_file, why.at.position, then(advice::start_all));
   if (why.is == cause::former_member_ahead)
     return fmt::format(
-        "this node's application has recovered {}, and nodes that left before may have more: {}. {}: the one "
-        "with "
-        "the newest data then re-forms the group",
+        "this node's application has recovered {}, and nodes that left before may have more: {}. {}: the "
+        "node with the newest data then re-forms the group",
         why.at.history.is_nil() ? "no position" : fmt::format("only position {}", why.at.position), why.names,
         now(advice::start_all));
   return fmt::format(
-      "when this node was last in its group, that had a message at position {} of history {}, but its "
-      "application "
-      "has "
+      "this node's group had a message at position {} of history {}, but this node's application has "
       "recovered only position {}, and nodes that left before may have more. {}: it then gets the rest from "
-      "its "
-      "history file or from them",
+      "its history file or from them",
       why.due, history, why.at.position, now(advice::start_all));
 }
 
@@ -88,7 +84,7 @@ std::string words_for(const reason& why, const setting& of) {
                ". If no node has a state any more, restore a backup, or " + then(advice::forget_all);
       return refused + cause_of_refusal(why, of) + ". To begin with this node's state anyway, " +
              (why.is == cause::peer_is_newer ? "stop " + why.names + ". Then " : "") +
-             then(advice::force_here) + "; what only the others have is lost then";
+             then(advice::force_here) + ". Commits that only the other nodes have are then lost";
     case cause::state_lost:
     case cause::state_only_in_history:
       return refused +
@@ -100,9 +96,8 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::restored_option_left:
       return fmt::format(
           "pc.restored=yes was set in this node's last run, too. If it is left over, remove it: it would "
-          "discard "
-          "everything after position {}, which may have been acknowledged. If the data are a backup, move {} "
-          "away",
+          "discard everything after position {}, which may have been acknowledged. If the data are a backup, "
+          "move {} away",
           why.at.position, of.history_file);
     case cause::restored_beside_group:
       return "pc.restored=yes is set, and a configured peer is still in a group, which would undo the "
@@ -113,16 +108,16 @@ std::string words_for(const reason& why, const setting& of) {
              ", which may have the newest commits" + replica::how_to_read_file;
     case cause::peer_in_group:
       return "the bootstrap begins no new group: a configured peer is in one already, and this node joins "
-             "it. "
-             "If its options ask for a bootstrap at each start, as an empty list of addresses does, correct "
-             "them";
+             "it. If this node's options ask for a bootstrap at each start, as an empty list of addresses "
+             "does, correct them";
     case cause::peer_has_history:
-      return "pc.bootstrap_expect begins no new group: " + why.names + " has a history";
+      return "pc.bootstrap_expect begins no new group: " + why.names +
+             " has been in a group, or has data with a position";
     case cause::restored_without_bootstrap:
       return "pc.restored=yes counts only at a bootstrap, so this node starts as usual, and gets what its "
              "group has committed since any backup. If the option is left over, remove it";
     case cause::force_option_left:
-      return "this node's options have forced its last run, too, so nodes with newer data will refuse to "
+      return "this node's last run was forced by its options, too, so nodes with newer data will refuse to "
              "join it. If that option is left over, remove it";
     case cause::no_member_found:
       return "this node has found no running member of group " + of.group + " and waits for one" +
@@ -137,8 +132,8 @@ std::string words_for(const reason& why, const setting& of) {
     case cause::has_earlier_data:
       return "no running member was found, and pc.bootstrap_expect begins no new group, since " +
              (why.names.empty() ? "this node" : why.names) +
-             " has data of an earlier one. If that is a restored backup, " +
-             then(why.names.empty() ? with_backup : advice::bootstrap_there);
+             " has data of an earlier group. If that is a restored backup, " +
+             then(why.names.empty() ? with_backup : advice::restore_there);
     case cause::expected_missing:
       return "pc.bootstrap_expect: a new group begins here once all its members are there. This node waits "
              "for " +

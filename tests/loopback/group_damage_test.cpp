@@ -85,7 +85,7 @@ TEST_F(GroupDamage, ADamagedFileAndOneThatLagsWaitForTheSoundOne) {
   crash_all();
   zero_block_of("db2", "late-9");
   for (const char* name : {"db2", "db3"}) restart(name);
-  ASSERT_TRUE(has_said("it needs 1 of db1, db2 (here, but its history file is damaged"));
+  ASSERT_TRUE(has_said("it needs 1 more of these nodes: db1, db2 (it runs, but its history file is damaged"));
   crash_all();
   for (const char* name : {"db2", "db3", "db1"}) restart(name);
   for (const char* name : {"db1", "db2", "db3"}) expect_messages(name, all);
@@ -351,13 +351,14 @@ TEST_F(GroupDamage, TheOldKeepersDoNotUndoARestoreAfterACrash) {
   const std::string slow = "evs.suspect_timeout=2s; evs.inactive_timeout=4s";  // all start within that
   for (const char* name : {"db1", "db2"}) restart(name, slow);
   restart("db3", slow, begun);
-  ASSERT_TRUE(has_said("could go on. One of them is at db3"));
-  ASSERT_TRUE(has_said("db3: waits, since a folder was restored"));
-  EXPECT_THAT(words_.said(),
-              testing::ContainsRegex(
-                  "The line at db3 reaches position [0-9]+, and was last bootstrapped at position " +
-                  std::to_string(backup.position) +
-                  ". The line at db[12] reaches position [0-9]+, and was last bootstrapped at position 0"));
+  ASSERT_TRUE(has_said("two nodes were forced. One version is at db3"));
+  ASSERT_TRUE(has_said("db3: waits, since the group could continue from two versions of the data"));
+  EXPECT_THAT(
+      words_.said(),
+      testing::ContainsRegex(
+          "The version at db3 reaches position [0-9]+, and was last bootstrapped at position " +
+          std::to_string(backup.position) +
+          ". The version at db[12] reaches position [0-9]+, and was last bootstrapped at position 0"));
   for (const auto& [name, one] : nodes_) EXPECT_TRUE(one->log().views().empty()) << name;
   nodes_.erase("db1");
   expect_messages("db3", newer);

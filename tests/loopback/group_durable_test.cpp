@@ -95,7 +95,7 @@ TEST_F(GroupDurable, TwoOfThreeGoOnAfterACrashOfAllAndTheThirdCatchesUp) {
   std::vector<seen_message> all = write("db1", 3000, 1000);
   crash_all();
   restart("db2");
-  EXPECT_TRUE(has_said("it needs 1 of db1, db3"));
+  EXPECT_TRUE(has_said("it needs 1 more of these nodes: db1, db3"));
   EXPECT_TRUE(at("db2").log().views().empty());
   restart("db3");
   expect_messages("db2", all);

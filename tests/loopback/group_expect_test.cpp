@@ -55,8 +55,11 @@ TEST_F(GroupExpect, OneNodeWithAHistoryPreventsANewGroup) {
   start_all({"a", "b"});
   restart("d", {}, recovered_position{*parse_uuid("88ebb913-1be8-4fba-ac52-4f3da1e151d3"), 5});
   restart("c");
-  EXPECT_TRUE(has_said("pc.bootstrap_expect begins no new group, since d has data of an earlier one"));
-  EXPECT_TRUE(has_said("since this node has data of an earlier one"));
+  EXPECT_TRUE(has_said("pc.bootstrap_expect begins no new group, since d has data of an earlier group"));
+  EXPECT_TRUE(has_said("since this node has data of an earlier group"));
+  // That node would refuse pc.bootstrap=yes.
+  EXPECT_TRUE(has_said("If that is a restored backup, start that node once with pc.bootstrap=force"));
+  EXPECT_THAT(words_.said(), testing::Not(testing::HasSubstr("pc.bootstrap=yes")));
   EXPECT_EQ(foundings(), 0U);
 }
 
@@ -70,8 +73,8 @@ TEST_F(GroupExpect, ListsThatDifferFoundNoTwoGroups) {
   restart("a");
   restart("b", "pc.bootstrap_expect=b,a,c");
   restart("c");
-  EXPECT_TRUE(has_said("waits for b (linked, but it does not ask to join)"));
-  EXPECT_TRUE(has_said("waits for a (linked, but it does not ask to join)"));
+  EXPECT_TRUE(has_said("waits for b (linked, but it has not asked to join yet)"));
+  EXPECT_TRUE(has_said("waits for a (linked, but it has not asked to join yet)"));
   EXPECT_EQ(foundings(), 0U);
 }
 

@@ -161,7 +161,7 @@ TEST_F(GroupReform, OfTwoTheOneWithAStateWaitsForAPerson) {
   db1 = restart(0, std::nullopt);
   db2 = restart(1, std::nullopt);
   ASSERT_TRUE(eventually([&] {
-    return words_.said().find("back without its state: db1") != std::string::npos;
+    return words_.said().find("back with a missing or outdated state file: db1") != std::string::npos;
   })) << words_.said();
   const auto wrong = (*db1)->force_primary();
   ASSERT_FALSE(wrong) << "it has nothing to go on from";

@@ -84,7 +84,7 @@ TEST_F(GroupRestored, WhoHadGoneOnNeedsACopy) {
     const auto refused = join(options_of(1), abandoned_);
     ASSERT_FALSE(refused);
     EXPECT_EQ(refused.error().code, errc::state_transfer_needed);
-    EXPECT_THAT(refused.error().text, testing::HasSubstr("restored folder"));
+    EXPECT_THAT(refused.error().text, testing::HasSubstr("as after a restore or force"));
   }
 }
 

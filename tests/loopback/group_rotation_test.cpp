@@ -220,7 +220,7 @@ TEST_F(GroupRotation, WithoutALinkByItToEveryMemberItIsNotInForce) {
   takes_links_ = true;
   ASSERT_FALSE(answer);
   EXPECT_THAT(answer.error().text,
-              AllOf(HasSubstr("has not proved it within 10 s"), HasSubstr("takes no links")));
+              AllOf(HasSubstr("has not confirmed it within 10 s"), HasSubstr("takes no links")));
   EXPECT_EQ(policy(), before);
   measure("cipher change", [&] { return at(0).set_option("socket.ssl_cipher", "TLS_AES_256_GCM_SHA384"); });
   expect_undisturbed();

@@ -46,7 +46,7 @@ with_tls() {  # NAME NUMBER PEERS
 }
 start() {  # NAME [FLAG…]
   : >"$1.log"
-  "$hauberk" node --stay --config "$1.cnf" "${@:2}" </dev/null >/dev/null 2>"$1.log" &
+  "$hauberk" node --stay --log-level debug --config "$1.cnf" "${@:2}" </dev/null >/dev/null 2>"$1.log" &
   pid[$1]=$!
 }
 end() {  # SIGNAL NAME…

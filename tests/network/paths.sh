@@ -27,7 +27,7 @@ options() {  # NAME PORT PEERS
 }
 node() {  # NAME PORT PEERS OPTIONS ARGUMENTS…
   : >"$folder/$1.log"
-  "$hauberk" node --stay --options "$(options "$1" "$2" "$3"); ${4:-}" "${@:5}" </dev/null >/dev/null 2>"$folder/$1.log" &
+  "$hauberk" node --stay --log-level debug --options "$(options "$1" "$2" "$3"); ${4:-}" "${@:5}" </dev/null >/dev/null 2>"$folder/$1.log" &
 }
 within() {  # SECONDS NAME WORDS
   local end=$((SECONDS + $1))

@@ -323,10 +323,10 @@ void recorder::count_step(const witness& by, const replica::view& now) {
   }
   if (p.step == replica::policy_step::activate) sometimes_.reach(state::policy_activated);
   if (p.step != replica::policy_step::abort) return;
-  sometimes_.reach(p.culprit.empty()                                      ? state::policy_tried
-                   : p.words.find(" cannot: ") != std::string::npos       ? state::policy_refused
-                   : p.words.find(" not proved it ") != std::string::npos ? state::policy_late
-                                                                          : state::policy_lost_member);
+  sometimes_.reach(p.culprit.empty()                                         ? state::policy_tried
+                   : p.words.find(" cannot: ") != std::string::npos          ? state::policy_refused
+                   : p.words.find(" not confirmed it ") != std::string::npos ? state::policy_late
+                                                                             : state::policy_lost_member);
 }
 
 void recorder::handle(witness& who, const replica::policy_event& what) {

@@ -180,7 +180,7 @@ TEST_F(Doctor, SharedSerialsAndNames) {
   const auto one = member(options(files("a"), "a"));
   const verdict said = ask(options(files("b"), "b"));
   EXPECT_EQ(said.code, 0) << said.bad();
-  EXPECT_THAT(said.got("serial"), HasSubstr("the peer's certificate has ours, 01"));
+  EXPECT_THAT(said.got("serial"), HasSubstr("the same serial as this node's, 01"));
   EXPECT_THAT(ask(options(files("a"), "a")).got("member"), HasSubstr("called 'a', too"));
 }
 

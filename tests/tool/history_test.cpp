@@ -296,7 +296,7 @@ TEST_F(HistoryLog, PositionTellsHowFarAStoppedNodeGoes) {
   const said cut = tool({"position", "--config", config(0), "--recovered", further});
   EXPECT_EQ(cut.code, 3);
   EXPECT_THAT(cut.out, testing::AllOf(HasSubstr("era       not known"), HasSubstr(further)));
-  EXPECT_THAT(cut.err, HasSubstr("may have the newest data"));
+  EXPECT_THAT(cut.err, HasSubstr("Choose this node all the same if its position is higher"));
 }
 
 }  // namespace

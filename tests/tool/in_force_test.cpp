@@ -73,7 +73,7 @@ TEST_F(InForce, EachOptionThatWasEditedIsNamed) {
       AllOf(
           HasSubstr(
               "gmcast.allowed: the configuration has n2, but the running node has none. Restart the node.\n"),
-          HasSubstr("the running node does not go by")));
+          HasSubstr("the running node does not use all")));
   EXPECT_EQ(edited.code, 0) << "a script may check the file, and then restart the node";
 }
 

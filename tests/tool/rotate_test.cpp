@@ -213,7 +213,7 @@ TEST_F(Rotate, WhatIsWrongIsSaidAtOnce) {
   EXPECT_THAT(answer.err, HasSubstr("nothing to change"));
   answer = rotate(0, {"--leaves", "--ca"});
   EXPECT_EQ(answer.code, 2);
-  EXPECT_THAT(answer.err, HasSubstr("--leaves goes alone"));
+  EXPECT_THAT(answer.err, HasSubstr("--leaves cannot be combined"));
   answer = rotate(0, {"--leaves"});
   EXPECT_EQ(answer.code, 5) << "nobody listens";
   EXPECT_THAT(answer.err, HasSubstr("127.0.0.1:" + std::to_string(ports_[0])));

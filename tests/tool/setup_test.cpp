@@ -389,7 +389,7 @@ TEST_F(ClusterSetup, DoctorDoesNotSayThatAServerCanJoinIfItCannot) {
            {"wsrep_sst_method=xtrabackup-v2", "bad:wsrep_sst_method "},
            {"wsrep_cluster_address=gcomm://a..b,c..d", "warning:reach warning:reach bad:peers "}}) {
     EXPECT_EQ(doctor_says(lines, 3), checks) << lines;
-    EXPECT_THAT(doctor_text(3), HasSubstr("as it is, this node cannot join")) << lines;
+    EXPECT_THAT(doctor_text(3), HasSubstr("this node cannot join until you correct")) << lines;
   }
   EXPECT_THAT(doctor_text(3), testing::Not(HasSubstr("not started yet")));
   EXPECT_EQ(doctor_says("wsrep_cluster_address=" + own_, 3), "bad:wsrep_cluster_address ");

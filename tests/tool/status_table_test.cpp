@@ -68,8 +68,10 @@ TEST(StatusTable, NamesTheKeepersOfADurableGroup) {
   said.report->keepers = {{"db1", true}, {"db2", true}, {"db4", false}};
   const status_table made = status_for({said}, 4);
   EXPECT_FALSE(status_for({said}).is_well);
-  EXPECT_THAT(made.text, AllOf(HasSubstr("commits are durable; the keepers are db1, db2, db4\n"),
-                               testing::ContainsRegex("\ndb4 .* missing\n"), EndsWith("\ndb4 is missing\n")));
+  EXPECT_THAT(
+      made.text,
+      AllOf(HasSubstr("commits are durable; the keepers, whose disks store them, are db1, db2, db4\n"),
+            testing::ContainsRegex("\ndb4 .* missing\n"), EndsWith("\ndb4 is missing\n")));
   EXPECT_THAT(status_for({said}, 0, true).text,
               AllOf(HasSubstr(R"("durable":true)"), HasSubstr(R"({"name":"db4","present":false})")));
 }

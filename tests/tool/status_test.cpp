@@ -137,6 +137,20 @@ TEST_F(Status, WhoIsMissingAndWhoHasNoQuorum) {
                                testing::ContainsRegex("\nn2 .*does not answer")));
 }
 
+TEST_F(Status, AGoodFirstStartLogsAFewLines) {
+  more_ = "pc.durable=yes\ngcache.size=16M\npc.bootstrap_expect=n1,n2,n3\n";
+  for (std::size_t i = 0; i < 3; ++i) {
+    write_config(i);
+    start(i);
+  }
+  ASSERT_TRUE(eventually([&] { return status(0, {"--members", "3"}).code == 0; }));
+  for (const auto& node : nodes_) {
+    const std::string log = node->err();
+    EXPECT_LE(std::ranges::count(log, '\n'), 8) << log;
+    EXPECT_THAT(log, AllOf(HasSubstr("view "), testing::Not(HasSubstr("firewall"))));
+  }
+}
+
 TEST_F(Status, ARestartedKeeperNamesThoseThatItNeeds) {
   more_ = "pc.durable=yes\ngcache.size=16M\n";
   start_all();
@@ -146,7 +160,7 @@ TEST_F(Status, ARestartedKeeperNamesThoseThatItNeeds) {
   start(1);
   said alone;
   EXPECT_TRUE(eventually([&] { return (alone = status(1)).out.find("it needs") != std::string::npos; }));
-  EXPECT_THAT(alone.out, AllOf(HasSubstr("n1"), HasSubstr("is lost then")));
+  EXPECT_THAT(alone.out, AllOf(HasSubstr("n1"), HasSubstr("are then lost")));
   EXPECT_EQ(alone.code, 8);
 }
 

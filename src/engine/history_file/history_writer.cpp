@@ -89,9 +89,10 @@ bool history_writer::open(std::optional<position_t> end, const replica::view_ptr
   }
   check_after_state();
   last_ = readable_upto();
-  settings_.log(base::level::info, "the history file " + settings_.history_file + " has " +
-                                       range_text(ring_->first(), ring_->last()) + ", and room for " +
-                                       std::to_string(disk_->bytes() >> 20U) + " MiB");
+  settings_.log(ring_->first() == 0 ? base::level::debug : base::level::info,
+                "the history file " + settings_.history_file + " has " +
+                    range_text(ring_->first(), ring_->last()) + ", and room for " +
+                    std::to_string(disk_->bytes() >> 20U) + " MiB");
   return true;
 }
 
@@ -152,9 +153,9 @@ void history_writer::forget(position_t shared, const std::string& why) {
 void history_writer::save_left_out(position_t first, position_t last) {
   if (!ring_) return;
   const position_t applied = std::max<position_t>(first, 1) - 1;
-  if (const auto done =
-          save_lost(*ring_, applied, std::min(last, ring_->last()),
-                    "this node's application cannot apply all that its history file has:", settings_, keys_);
+  if (const auto done = save_lost(
+          *ring_, applied, std::min(last, ring_->last()),
+          "this node's history file has entries that the group has decided to skip:", settings_, keys_);
       !done)
     fail(done.error());
 }
@@ -244,8 +245,8 @@ result<bool> history_writer::match(const replica::past& what) {
 
 result<void> history_writer::save_behind(position_t shared) {
   return save_lost(*ring_, shared, ring_->last(),
-                   "this node has messages that its group lacks, since that was forced, a "
-                   "folder was restored, or they could not be applied after a crash:",
+                   "this node has messages that its group lacks, after a force, a restore, or a crash after "
+                   "which they could not be applied:",
                    settings_, keys_);
 }
 

@@ -35,7 +35,7 @@ class link_log {
   const strand& strand_;
   numbers& numbers_;
   log_limiter door_lines_{"links did not come up"};
-  log_limiter peer_lines_{"lines of peers' wrongs are left out"};
+  log_limiter peer_lines_{"lines about faulty peers are left out"};
   base::hourly callers_;
 };
 

@@ -141,7 +141,7 @@ std::string roster::refusal_of(const applicant& peer) const {
       is_at_listed_address(peer) || has_any(is_expected))
     return {};
   return fmt::format(
-      "{0} has not admitted '{1}' from {2}: it is no known member, and no list of peers has it. If it is to "
+      "{0} has not admitted '{1}' from {2}: it is not a known member, and is in no list of peers. To let it "
       "join, run this at {0}: hauberk member allow {3}",
       options_.name, link::printable(peer.hello.name, base::limits::name_bytes_max), peer.host,
       argument_for(peer.hello.name));

@@ -79,7 +79,7 @@ void visitors::change_member(net::connection_id id, const visitor& who, const wi
         id, error(errc::refused, settings_.name + " would be gone before it could answer: ask another member "
                                                   "(--peer)"));
   if (is_trial)
-    return answer(id, error(errc::bad_option, "a change of a member cannot be tried: leave out --dry-run"));
+    return answer(id, error(errc::bad_option, "a change of a member has no dry run: leave out --dry-run"));
   // It needs no quorum: the group may be waiting for that very node.
   const std::string& name = wanted.front().second;
   if (wanted == wish{{"member", name}, {"allow", "yes"}} && name.size() <= base::limits::name_bytes_max) {

@@ -124,11 +124,11 @@ result<void> state_file::load(bool is_new, const base::logger& log) {
       log(base::level::warning,
           "the state file " + path_ + " is " + (is_cut ? "cut off" : "damaged") + ": its older half is used");
   } else if (is_new) {
-    log(base::level::info,
-        "the state file " + path_ + " is new: if this node was in a group before, it has lost its state");
+    log(base::level::info, "the state file " + path_ +
+                               " is new: either this is the node's first start, or it has lost that file");
   } else if (!is_damaged) {
     // Whole and without a word: it was made by a start that came into no group, or only asked for a copy.
-    log(is_cut ? base::level::warning : base::level::info,
+    log(is_cut ? base::level::warning : base::level::debug,
         "the state file " + path_ + " is empty" +
             (is_cut ? as_if_new : " until this node has joined a group"));
   } else {

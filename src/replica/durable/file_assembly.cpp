@@ -284,7 +284,8 @@ std::vector<std::string> file_assembly::absent() const {
 std::string file_assembly::missing() const {
   if (const std::vector<std::string> names = rolled_back(); !names.empty())
     return "an older copy has replaced the history file at " + base::join(names, " or ") +
-           ". Start all nodes; or put the newest file back, and check gcache.dir and gcache.name";
+           ". If any node is down, start it. Otherwise put the newest file back, or correct gcache.dir and "
+           "gcache.name";
   std::vector<std::string> needs;
   for (const auto* side : {&keepers().now, &keepers().next}) {
     std::uint32_t total = 0, here = 0;
@@ -310,12 +311,12 @@ std::string file_assembly::missing() const {
       away.push_back(wanted.name + (is_weighted ? fmt::format(" (weight {})", wanted.weight) : ""));
       if (c != nullptr && has_other_state(*c))
         away.back() +=
-            " (here, but its data are of another history than the history files in reach. If its other "
-            "files were restored, these data may be the newest: start the other nodes. Only if its data were "
-            "replaced, move them away, keep its other files, and restart it)";
+            " (it runs, but its data do not match the history files in reach. If you have restored its "
+            "history or state file, its data may be the newest: start the other nodes. Only if you have "
+            "replaced its data, move them away, keep its other files, and restart it)";
       else if (c != nullptr && c->said->file.is_damaged() && c->said->file.knows_its_past())
         away.back() += fmt::format(
-            " (here, but its history file is damaged: it had positions up to {}, which no file in reach has)",
+            " (it runs, but its history file is damaged, and no file in reach has its positions up to {})",
             c->said->file.lost.second);
       else if (const auto other = std::ranges::find_if(all_, has_its_file);
                c == nullptr && other != all_.end())
@@ -325,12 +326,12 @@ std::string file_assembly::missing() const {
             other->name);
       else if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
         away.back() +=
-            " (here, but without a history file that counts: if its disk is full or has failed, it counts "
-            "again once that is mended; if that file is lost, this keeper is gone for good)";
+            " (it runs, but its history file is missing or unusable. If its disk is full or has failed, "
+            "repair the disk. If the file is lost, treat that node as gone for good)";
     }
     if (side->empty() || 2 * here > total) continue;
-    const std::string need = fmt::format("{}{} of {}", is_weighted ? "a weight of " : "",
-                                         total / 2 + 1 - here, base::join(away, ", "));
+    const std::string need = fmt::format("{} more {} these nodes: {}", total / 2 + 1 - here,
+                                         is_weighted ? "in weight from" : "of", base::join(away, ", "));
     if (needs.empty() || needs.front() != need) needs.push_back(need);
   }
   return "it needs " + base::join(needs, ", and ");
@@ -358,7 +359,7 @@ std::string file_assembly::lacking_founder() const {
     if (donor != all_.end()) return needs_snapshot(keeper.name, donor->name);
   }
   if (further == nullptr)
-    return "no node in reach has data from which the history files go on, up to position " + end +
+    return "no node in reach has data that fit the history files, which end at position " + end +
            (unplaced == all_.end() ? ". If other nodes are down, start them"
                                    : ". " + needs_position(unplaced->name));
   return fmt::format(

@@ -55,12 +55,12 @@ std::string words_for_rivals(const std::vector<assembly::one>& theirs,
                              const std::vector<assembly::one>& all) {
   std::vector<std::string_view> names(theirs.size());
   std::ranges::transform(theirs, names.begin(), &assembly::one::name);
-  return "waits, since a folder was restored or has lost files, or two nodes were forced, and two lines of "
-         "this history could go on. One of them is at " +
+  return "waits, since the group could continue from two versions of the data: a folder was restored or has "
+         "lost files, or two nodes were forced. One version is at " +
          base::join(names, ", ") + compare_lines(theirs, all) +
-         ". Stop the nodes of the wrong line, and start them again once the group runs: they give up their "
-         "data, or name the option for that. If the right line then waits for them, go on as if they were "
-         "gone for good";
+         ". Stop the nodes of the wrong version, and start them again once the group runs: they give up "
+         "their data, or their error names the option for that. If the remaining nodes wait for the stopped "
+         "ones, treat those as gone for good";
 }
 
 std::vector<assembly::one> launched_with(const record& mine, std::vector<assembly::one> all) {
@@ -152,10 +152,10 @@ bool refounding::waits_for_former_member(const file_assembly& those) {
   const std::vector<std::string> names = claims_.mine().known.departed();
   if (names.empty() || std::ranges::any_of(those.all(), is_former_member)) return false;
   const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
-  out_.say_often(fmt::format(
-      "this node was the last to stop, and waits for one of {}. To begin without them, {}. If its files were "
-      "restored, what only the others have is lost then",
-      base::join(names, ", "), words_for(way, my_.identity.log_reader)));
+  out_.say_often(
+      fmt::format("this node was the last to stop, and waits for one of {}. To begin without them, {}. If "
+                  "its files are a backup, that loses the newer commits of the other nodes",
+                  base::join(names, ", "), words_for(way, my_.identity.log_reader)));
   return true;
 }
 
@@ -170,7 +170,7 @@ next_step refounding::consider_seat(const file_assembly& those) {
   if (std::ranges::any_of(those.all(), commits) && std::ranges::none_of(those.all(), is_beyond))
     patience = 2 * my_.settings.inactive_timeout;
   if (my_.now < quorum_since_ + patience) return {};
-  out_.say(base::level::warning, "its group cannot go on as it is: this member helps to re-form it");
+  out_.say(base::level::warning, "the group cannot commit any more: this member helps to re-form it");
   return step::end_seat{};
 }
 

@@ -165,14 +165,13 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
                 shared, has_no_more);
     return true;
   }
-  refuse_join(
-      c.asked.seat, errc::state_transfer_needed, true,
-      "by its state file it has followed history " + to_string(c.asked.line.seen.history) +
-          " in another way than the group from position " + std::to_string(*shared + 1) +
-          " on, as happens when a group is started from a restored folder: with a state from there it "
-          "needs a full state transfer from " +
-          donor_for(c.asked.seat, next) + ". Who replaces the state by hand has to empty node.state_dir, too",
-      shared);
+  refuse_join(c.asked.seat, errc::state_transfer_needed, true,
+              "its state file shows that its version of history " + to_string(c.asked.line.seen.history) +
+                  " differs from the group's from position " + std::to_string(*shared + 1) +
+                  " on, as after a restore or force: it needs a full state transfer from " +
+                  donor_for(c.asked.seat, next) +
+                  ". If you replace its state by hand, also empty its node.state_dir",
+              shared);
   return true;
 }
 
@@ -282,7 +281,7 @@ bool admission::take_in(candidate& c, view& next) {
                 "it speaks the protocol versions " + std::to_string(asked.speaks.min) + " to " +
                     std::to_string(asked.speaks.max) + ", this group is in version " +
                     std::to_string(my_.views.newest->protocol) +
-                    ", and some member speaks none of those: upgrade the older side first");
+                    ", and some member speaks none of the joiner's versions: upgrade the older side first");
     return false;
   }
   next.joined.push_back(asked.seat);
@@ -358,8 +357,8 @@ void admission::name_missing_link(candidate& c, const member& m) {
     return one.second.missing == m.seat.process && my_.now > one.second.since + my_.settings.peer_timeout;
   });
   std::string text = "mesh incomplete: no link between " + name + " and " + m.name;
-  if (there) text += " (seen from there only)";
-  if (back) text += " (seen from the joiner only)";
+  if (there) text += " (only the member reports one)";
+  if (back) text += " (only the joiner reports one)";
   if (kept_out > 1) {
     text += ", which keeps out " + std::to_string(kept_out) + " joiners: look at " + m.name + " (" +
             m.address + ") first";
@@ -374,9 +373,10 @@ void admission::name_missing_link(candidate& c, const member& m) {
 void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
                             std::optional<position_t> shared, bool keeps_files) {
   if (reason == errc::state_transfer_needed && !shared)
-    out_.say(base::level::info,
-             my_.name_of(seat) +
-                 " lacks more than is in memory here: it catches up from a history file, or takes a copy");
+    out_.say(
+        base::level::info,
+        my_.name_of(seat) +
+            " cannot catch up from this node's history in memory: it reads a history file, or takes a copy");
   else
     out_.say(level_of(reason), "cannot admit " + my_.name_of(seat) + ": " + text);
   if (is_final) founding_.await_no_more(my_.name_of(seat));

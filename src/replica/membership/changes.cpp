@@ -33,8 +33,7 @@ std::optional<error> changes::objection(const weight_change& c) const {
   if (leaving_.is_survivable(with) || (c.weight > 0 && with.has_weighted_data())) return std::nullopt;
   return error(errc::refused,
                "weight " + std::to_string(c.weight) + " for " + m->name +
-                   " would leave no member that has data and a vote: give another one a weight "
-                   "first");
+                   " would leave no member that has data and a vote: give another member a weight first");
 }
 
 bool changes::is_done(const weight_change& c, const view& in) const {

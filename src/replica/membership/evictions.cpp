@@ -63,7 +63,7 @@ std::optional<error> evictions::objection(const eviction& c) const {
     return error(errc::refused, "member " + to_string(c.seat) + " is called " + m->name + ", not " + c.name);
   }
   if (m == nullptr && my_.views.newest->find_name(c.name) != nullptr) {
-    return error(errc::refused, c.name + " has come back with a new seat since: ask again if it is to go");
+    return error(errc::refused, c.name + " has rejoined meanwhile: ask again if you still want to evict it");
   }
   view without = *my_.views.newest;
   std::erase_if(without.members, [&](const member& one) { return one.seat == c.seat; });

@@ -18,13 +18,13 @@ next_step joining::handle(const peer& from, const join_refused& m) {
   if (m.final) refused_by_ = {from.history, static_cast<errc>(m.reason)};
   if (m.final && prefers_another_group_to(from)) {
     out_.say(base::level::info, from.name +
-                                    " does not admit this node as it is, which first looks whether "
-                                    "its own group runs elsewhere");
+                                    " is in another history, and refuses this node's data. This node first "
+                                    "checks whether its own group still runs at other peers");
     return {};
   }
   if (m.final && !m.shared && static_cast<errc>(m.reason) == errc::state_transfer_needed) {
-    out_.say(base::level::info, "what this node lacks is not in the memory of " + from.name +
-                                    ": it looks for a history file that has it");
+    out_.say(base::level::debug, "this node cannot catch up from the memory of " + from.name +
+                                     ": it looks for a history file with the missing entries");
     return step::catch_up{from.name + " refused: " + m.text, from.process};
   }
   out_.say(level_of(static_cast<errc>(m.reason)), from.name + " refuses to admit this node: " + m.text);
@@ -64,7 +64,7 @@ next_step joining::leave_line(position_t shared, std::string why) {
   recorder_.give_up(is_shared ? 0 : recovered_.position, shared);
   forget_file();
   if (!is_shared) return step::say_farewell{errc::state_transfer_needed, std::move(why)};
-  out_.say(base::level::info, "its application has nothing of that line: this node asks again");
+  out_.say(base::level::info, "its application has none of the differing commits: it asks again");
   return step::take_new_seat{};
 }
 

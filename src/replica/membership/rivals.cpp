@@ -14,13 +14,13 @@ void rivals::notice(const peer& p) {
   if (!since) since = my_.now;
   if (my_.now < *since + 2 * my_.settings.suspect_timeout) return;
   recorder_.keep_rival(p.history);
-  out_.say_often(
-      "split brain: both sides of a cut went on, here as history " +
-      to_string(recorder_.known().newest()->history) + " and at the other side as " + to_string(p.history) +
-      ". They are two groups now, and neither is merged or overwritten. Send clients to one side "
-      "only, and save what the other has in addition. To give up this side, stop all its nodes, and "
-      "start each once with pc.accept_history=" +
-      to_string(p.history));
+  out_.say_often("split brain: both sides of a partition have continued, this side as history " +
+                 to_string(recorder_.known().newest()->history) + " and the other side as " +
+                 to_string(p.history) +
+                 ". They are two groups now, and neither is merged or overwritten. Send clients to one side "
+                 "only, and save the data that only the other side has. To give up this side, stop all its "
+                 "nodes, and start each once with pc.accept_history=" +
+                 to_string(p.history));
 }
 
 bool rivals::is_beside_own_group(const peer& p) const {

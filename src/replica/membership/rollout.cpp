@@ -162,9 +162,10 @@ std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
     if (has_proved(m.seat)) continue;
     const policy_proof* said = proof_of(m.seat);
     if (late.culprit.empty()) late.culprit = m.name;
-    reasons.push_back(fmt::format(
-        "{} has not proved it within {} s: {}", m.name, my_.settings.policy_timeout / std::chrono::seconds(1),
-        said == nullptr || said->text.empty() ? std::string("it has said nothing") : said->text));
+    reasons.push_back(
+        fmt::format("{} has not confirmed it within {} s: {}", m.name,
+                    my_.settings.policy_timeout / std::chrono::seconds(1),
+                    said == nullptr || said->text.empty() ? std::string("it has said nothing") : said->text));
   }
   late.reason = base::join(reasons, "; ");
   return late;
@@ -204,7 +205,7 @@ std::optional<error> rollout::supersession(const policy_change& c) const {
   const std::uint64_t number = my_.views.newest->policy.number;
   if (c.base == number) return std::nullopt;
   return error(errc::superseded, "the group's policy is number " + std::to_string(number) +
-                                     " now, and this was made from number " + std::to_string(c.base) +
+                                     " now, but this change was based on number " + std::to_string(c.base) +
                                      ": look at what has changed, and ask again");
 }
 

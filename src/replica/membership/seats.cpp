@@ -21,11 +21,12 @@ next_step seats::handle(const peer& from, const removed& m) {
     const bool goes_on =
         my_.primary.is_primary() && !my_.is_frozen();  // a late proof of death frees nobody of a promise
     if ((goes_on && !is_forced) || std::max(m.what.view_number, from.view_number) <= known) return {};
-    out_.say(base::level::warning, from.name + " is in history " + to_string(m.history) +
-                                       (is_forced ? ", which was begun by force beside the one here: "
-                                                    "what was committed here since then is void"
-                                                  : ", which went on from the one here") +
-                                       "; this member asks to join it");
+    out_.say(
+        base::level::warning,
+        from.name + " is in history " + to_string(m.history) +
+            (is_forced ? ", which was forced without this member: commits on this side since then are void"
+                       : ", which continues this member's history") +
+            "; this member asks to join it");
     if (is_forced) forced_ = m.history;
     return step::end_seat{m.what.last, m.known && !m.is_unstored};  // AHEAD 5
   }
@@ -134,10 +135,9 @@ next_step seats::consider_starting_over() {
     stuck_since_ = my_.now;
   } else if (my_.now > stuck_since_ + my_.settings.inactive_timeout) {
     stuck_since_ = time_point{};
-    out_.say(
-        base::level::warning,
-        "the application lags by a whole window (gcache.size), and the group has gone on: this member asks "
-        "to join again");
+    out_.say(base::level::warning,
+             "the application lags by a whole window (gcache.size), and the group has gone on: this member "
+             "asks to join again");
     return step::end_seat{};
   }
   return {};

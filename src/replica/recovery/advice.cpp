@@ -29,19 +29,21 @@ std::string words_for(advice step, reader of) {
     case advice::start_all:
       return either("start all nodes without pc.bootstrap", "start all servers as usual");
     case advice::force_newest:  // else it would join a member that still runs: START 4
-      return either("stop all nodes, and start the one with the newest data once with pc.bootstrap=force",
-                    "stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat at the "
-                    "server with the newest data, and start that with galera_new_cluster "
-                    "(--wsrep-new-cluster)");
+      return either(
+          "stop all nodes, and start the one with the newest data once with pc.bootstrap=force",
+          "stop all servers and arbitrators, write safe_to_bootstrap: 1 to grastate.dat at the server with "
+          "the newest data, and start that server with galera_new_cluster (--wsrep-new-cluster)");
     case advice::force_here:
       return either("start this node with pc.bootstrap=force",
                     "write safe_to_bootstrap: 1 to its grastate.dat, and start it with galera_new_cluster");
+    case advice::restore_there:  // START 8 refuses a program's mere bootstrap
+      return either("start that node once with pc.bootstrap=force", "run galera_new_cluster there");
     case advice::force_waiting:
       return either("stop this node, and ", "stop this server, ") + words_for(advice::force_here, of);
     case advice::force_running:
       return either(
-          "force this node (a service: start it once with pc.bootstrap=force; another program: "
-          "group::force_primary; only hauberk node: kill -USR2)",
+          "force this node (start a service once with pc.bootstrap=force, call group::force_primary in "
+          "another program, or send USR2 to hauberk node)",
           "run SET GLOBAL wsrep_provider_options='pc.bootstrap=yes' here");
     case advice::forget_here:
       return either(
@@ -81,8 +83,8 @@ std::string lacks_peers(reader of) {
 std::string needs_snapshot(std::string_view node, std::string_view donor) {
   return fmt::format(
       "{0} has lost its state, and its history file may have the newest commands. To keep them, stop {0}, "
-      "put a copy of the hauberk.snapshot of {1} into its node.state_dir (of a state on disk, copy the "
-      "program's files), and start it again",
+      "put a copy of the hauberk.snapshot of {1} into its node.state_dir (or, with a state on disk, a copy "
+      "of the program's files), and start it again",
       node, donor);
 }
 
@@ -95,15 +97,14 @@ std::string needs_position(std::string_view node) {
 
 std::string needs_choice_of_data(reader of) {
   return "this node has the highest position, but its data are unverified, so they may lack transactions "
-         "that "
-         "the others have. An earlier line of its log says why. Put the newest ones back if you have them, "
-         "with the files that were beside them. Or decide which data are the newest, then " +
+         "that the others have. An earlier line of its log says why. If you have the newest data, put them "
+         "back with the files that were beside them. Or decide which data are the newest, then " +
          words_for(advice::force_newest, of);
 }
 
 std::string last_resort(reader of) {
-  return ". If what is missing is gone for good, " + words_for(advice::force_newest, of) +
-         "; what only the others have is lost then";
+  return ". If the missing nodes or files are gone for good, " + words_for(advice::force_newest, of) +
+         ". Commits that only the other nodes have are then lost";
 }
 
 std::string words_for_loss(position_t shared, const recovered_position& last) {
@@ -112,8 +113,8 @@ std::string words_for_loss(position_t shared, const recovered_position& last) {
       "the group goes on without positions {} to {} of history {}, which may have been acknowledged{}",
       is_first_known ? std::to_string(shared + 1) : "up", last.position, to_string(last.history),
       is_first_known ? ""
-                     : ". It is not known how many: a group that began from a backup or a copy has all that "
-                       "was in that");
+                     : ". The first lost position is not known: a group that began from a backup or a copy "
+                       "still has all commits in it");
 }
 
 }  // namespace hauberk::replica

@@ -24,6 +24,7 @@ enum class advice : std::uint8_t {
   force_newest,  ///< stop it first, if it waits
   force_here,
   force_waiting,  ///< the same at a node that has to be stopped first
+  restore_there,  ///< at the node that the line has named, whose data are a backup
   force_running,  ///< a member that has lost the quorum
   forget_here,    ///< it gets its state from the others then
   forget_policy,  ///< that the state files have
@@ -48,8 +49,8 @@ enum class advice : std::uint8_t {
 [[nodiscard]] std::string last_resort(reader of);
 /// The same for a node that cannot open its history file.
 inline constexpr const char* how_to_read_file =
-    ". An earlier line says why it cannot be opened. Remove that cause, or move the file away to give up "
-    "what only it has, and start this node again";
+    ". An earlier line says why it cannot be opened. Remove that cause, or move the file away to give up the "
+    "commits that only it has, and start this node again";
 /// For a service without a state whose history file begins at the first position.
 inline constexpr const char* how_to_replay =
     ". A service that began with an empty state loses nothing: this node's history file has all commands. "

@@ -89,7 +89,7 @@ std::string compare_lines(const std::vector<assembly::one>& theirs, std::vector<
     if (line.empty()) return {};
     const assembly::one& furthest = *std::ranges::max_element(line, {}, end_of);
     const std::vector<launch>& launches = furthest.said->known.line.launches;
-    return fmt::format(". The line at {} reaches position {}", furthest.name, end_of(furthest)) +
+    return fmt::format(". The version at {} reaches position {}", furthest.name, end_of(furthest)) +
            (launches.empty()
                 ? ""
                 : fmt::format(", and was last bootstrapped at position {}", launches.back().behind));
@@ -97,15 +97,15 @@ std::string compare_lines(const std::vector<assembly::one>& theirs, std::vector<
   std::erase_if(all, [&](const assembly::one& c) {
     return std::ranges::count(theirs, c.process, &assembly::one::process) != 0;
   });
-  return describe(theirs) + describe(all) + ". Keep the one that clients have used last";
+  return describe(theirs) + describe(all) + ". Keep the version that clients have used last";
 }
 
 std::string assembly::rivalry(const record& mine) const {
   const auto words_for = [this](const one& rival) {
     return std::string(rival.name) +
-           " has followed another line of this history, after a restore or force, and either could go on" +
+           " has another version of the data, after a restore or force. The group could use either" +
            compare_lines({rival}, all_) +
-           ". Stop the nodes of the wrong one, and start them again once the group runs";
+           ". Stop the nodes of the wrong version, and start them again once the group runs";
   };
   for (const one& c : rivals_) {
     assembly theirs(rivals_, c.said->known.newest(), c.name);
@@ -213,9 +213,10 @@ std::string assembly::missing(reader of) const {
   };
   say("not back yet: ", away, "");
   say("back with the state of another group: ", strays, " (" + words_for(advice::forget_here, of) + ")");
-  say("back from another line of this history, after a restore or force: ", rivals, "");
-  say("back with data of a history that this view does not know, which may be newer: ", elsewhere, "");
-  say("back without its state: ", bereft, away.empty() ? ", and the group may have gone on there" : "");
+  say("back with another version of the data, after a restore or force: ", rivals, "");
+  say("back with data of an unknown history, which may be newer: ", elsewhere, "");
+  say("back with a missing or outdated state file: ", bereft,
+      away.empty() ? ", which may have had newer commits" : "");
   return base::join(reasons, "; ");
 }
 

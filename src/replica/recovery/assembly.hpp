@@ -135,7 +135,7 @@ class assembly {
   bool dead_ = false;
 };
 
-inline constexpr const char* nobody_has_position = "no node that is here has data with a known position";
+inline constexpr const char* nobody_has_position = "no node in reach has data with a known position";
 
 /// It is in no group and has no state file.
 [[nodiscard]] inline bool is_bereft(const claim& c) { return c.known.is_empty() && !c.is_alive; }

@@ -37,8 +37,8 @@ bool claims::is_seeking() const {
 bool claims::waits_for_unlinked_group() const {
   if (my_.now >= unlinked_until_) return false;
   out_.say_often(
-      "does not re-form its group while a configured peer is in a running one, which refuses this node. The "
-      "line about that link says why: mend that, or stop that group");
+      "does not re-form its group while a configured peer is in a running group that refuses this node. The "
+      "log line about that link says why. Correct that, or stop the running group");
   return true;
 }
 

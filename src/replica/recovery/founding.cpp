@@ -54,7 +54,7 @@ view founding::by_force(base::level told) {
                      to_string(my_.history.id) + " goes on as history " + to_string(next.history) +
                      ", which shares everything up to position " + std::to_string(my_.committed()) +
                      (awaited_.empty() ? ", alone" : ", together with " + base::join(awaited_, ", ")) +
-                     "; a node with more of the old one needs a full state transfer");
+                     "; a node with later positions of the old history needs a full state transfer");
   return begin_alone(std::move(next));
 }
 

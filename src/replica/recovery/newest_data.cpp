@@ -185,9 +185,9 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
     for (const departure& gone : c.said->known.departures) {
       const position_t most = gone.may_have(*base_);
       if (most == departure::unbounded) {
-        if (is_insider) await(gone.name, "was to found the group with its newer data");
+        if (is_insider) await(gone.name, "has newer data, from which the group was about to re-form");
       } else if (most > from) {
-        await(gone.name, "may have had position " + std::to_string(most) + " when it went" + here);
+        await(gone.name, "may have had position " + std::to_string(most) + " when it left" + here);
       }
     }
   }
@@ -208,8 +208,8 @@ std::string assembly::lost_data() const {
     if (!knows_base || c.said->left_with <= most) continue;
     return fmt::format(
         "{0} was the last to run, with position {1}, and now the newest data end at {2}: the data of {0} "
-        "were restored or removed, or it has crashed before it had saved them. Put the newest ones back if "
-        "you have them, with the files that were beside them, and restart it",
+        "were restored or removed, or it crashed before it had saved them. If you have the newest data, put "
+        "them back with the files that were beside them, and restart {0}",
         c.name, c.said->left_with, most);
   }
   return {};
@@ -225,8 +225,8 @@ std::string assembly::later_run() const {
     const bool has_more_messages = filed->at > filed->what->shares({base_->history, most});
     if (!has_more_messages || std::ranges::any_of(candidates_, is_known)) continue;
     return fmt::format(
-        "the history file of {} shows that the group went on up to position {}, which no state file in reach "
-        "knows: those were restored or lost",
+        "the history file of {} shows that the group went on up to position {}, but no state file in reach "
+        "records that: the state files were restored or lost",
         c.name, filed->at);
   }
   return {};

@@ -15,7 +15,7 @@ std::string obstacle_to_force(const member_state& my) {
   if (my.primary.is_primary())
     return "this member is primary, in view " + std::to_string(my.views.newest->number) + " with " +
            std::to_string(my.views.newest->members.size()) +
-           " members; it is for a part that lost the quorum";
+           " members; force is only for members that have lost the quorum";
   if (me->catching_up) return "this member has not caught up with its group: choose one that has";
   for (const member& m : my.views.newest->members) {
     const auto h = my.history.holdings.find(m.seat);
@@ -24,7 +24,7 @@ std::string obstacle_to_force(const member_state& my) {
     const position_t there = h == my.history.holdings.end() ? 0 : h->second.committed;
     if (there > my.committed())
       return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +
-             std::to_string(my.committed()) + ": do it there, this one follows";
+             std::to_string(my.committed()) + ": force that member instead, and this one follows";
   }
   return {};
 }
@@ -32,7 +32,7 @@ std::string obstacle_to_force(const member_state& my) {
 // Force itself is refused if a member in reach has more. Among equals the first in the view goes ahead.
 std::string obstacle_to_half(const member_state& my) {
   if (!my.seat.is_admitted || !my.views.newest) return "this node is in no group";
-  if (my.views.newest->keepers.is_on()) return "half of a group with pc.durable=yes never goes on";
+  if (my.views.newest->keepers.is_on()) return "half of a group cannot continue with pc.durable=yes";
   std::uint32_t in_reach = 0;
   std::string ahead;
   bool is_before = true;

@@ -9,7 +9,7 @@
 namespace hauberk::replica {
 
 inline constexpr std::string_view keeps_nothing =
-    "this is an arbitrator, which has no data: do it at a member with data";
+    "this is an arbitrator, which has no data: force a member with data instead";
 
 /// Why it may not make itself the group by `group::force_primary`; empty where it may.
 [[nodiscard]] std::string obstacle_to_force(const member_state& my);

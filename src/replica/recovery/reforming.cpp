@@ -21,7 +21,7 @@ bool reforming::is_agreed(const reform_plan& plan) {
     if (one.process == my_.self.process || promises_[my_.peers.at(one.process)].given == plan.upon) continue;
     out_.say_late("waits to re-form view " + std::to_string(plan.base->number) + ": " +
                   my_.peers.at(one.process).name +
-                  " does not agree, as it does when it is linked with a node that has no link here");
+                  " has not agreed yet. It may have a link with a node that this node cannot reach");
     return false;
   }
   return true;
@@ -53,7 +53,7 @@ reforming::decision reforming::act_on(const reform_plan& plan) {
   if (recovered < had && plan.donor.is_nil() &&
       my_.now < std::max(joining_.began_at(), donor_seen_at_) + patience) {
     out_.say_once("has state up to position " + std::to_string(recovered) + ", and its group had " +
-                  std::to_string(had) + ": waits for one that has more");
+                  std::to_string(had) + ": waits for a node that has more");
     return {};
   }
   if (!plan.donor.is_nil()) {
@@ -173,7 +173,7 @@ std::optional<reform_plan> reforming::make_plan() {
     const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
     out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
                    ". To begin without them, " + words_for(way, my_.identity.log_reader) +
-                   ". If its files were restored, what only the others have is lost then");
+                   ". If its files are a backup, that loses the newer commits of the other nodes");
     return std::nullopt;
   }
   bring_own();
@@ -185,7 +185,7 @@ std::optional<reform_plan> reforming::make_plan() {
     const bool has_file = a.said->number_max != 0 && those.brings(a) != 0;
     if (a.said->known.is_empty() && !has_file && before != followed_.end() && before->second != a.process) {
       out_.say_often(waits + before->first +
-                     " was to found it, and is back without its state. Unless it still runs elsewhere, " +
+                     " was to re-form it, but has lost its state file. Unless it still runs elsewhere, " +
                      words_for(advice::force_newest, my_.identity.log_reader));
       return std::nullopt;
     }
@@ -249,8 +249,8 @@ std::string reforming::obstacle_to_founding(const assembly& those) const {
   if (const std::string names =
           is_service_with_state ? those.absent(recorder_.known().ahead_of(claims_.reach())) : "";
       !names.empty())
-    return "this node has lost a part of its state, and these may have it and are not back yet: " + names +
-           last_resort_at(my_);
+    return "this node has lost a part of its state, and waits for these nodes, which may have that part: " +
+           names + last_resort_at(my_);
   // The group would begin again with nothing. Its departures do not show that if it was always alone.
   const bool has_nothing = my_.identity.has_lost_state && joining_.recovered().history.is_nil();
   return has_nothing ? nobody_has_position + last_resort_at(my_) : "";
@@ -301,7 +301,7 @@ result<reform_plan> reforming::force_plan() {
   if (my_.identity.arbitrator) return refused(std::string(keeps_nothing));
   for (const auto& [process, p] : my_.peers) {
     if (p.is_up && !p.history.is_nil() && claims_.of(p) == nullptr)
-      return refused(p.name + " is in a group that lives: this node joins that");
+      return refused(p.name + " is in a running group, which this node joins");
   }
   const claim mine = claims_.make();
   assembly those = claims_.gather(mine);
@@ -311,13 +311,13 @@ result<reform_plan> reforming::force_plan() {
   const position_t recovered = plan.base->shares(claims_.reach());
   const uuid better = plan.leader == my_.self.process ? those.beyond(recovered).first : plan.leader;
   if (const peer* p = my_.find_peer(better))
-    return refused(p->name + " is in reach and has a newer state: do it there, this one follows");
+    return refused(p->name + " is in reach and has a newer state: force that node instead");
   if (plan.leader != my_.self.process)
     return refused(std::string(those.told_by()) + " knows a newer view, which this node is not in");
   bring_own();
   if (catch_up_.is_under_way())
     return refused(
-        "its history file has more than its application, which takes that first: try again in a moment");
+        "this node's application is still receiving the end of its history file: try again in a moment");
   plan.is_forced = true;
   plan.number += forced_step;
   plan.epoch += forced_step;

@@ -70,8 +70,8 @@ result<void> await_service(const machine::backup_files& files, const fs::path& s
     }
     if (clock::now() > asked_at + 60s && !fs::exists(files.running) && fs::remove(files.wanted))
       return error(errc::timed_out,
-                   "the node has not begun within 60 s: it still waits for its group, or is busy, or is no "
-                   "service of version 0.3 or later");
+                   "the node has not begun the backup within 60 s: it waits for its group, is busy, or is "
+                   "not a service of version 0.3 or later");
     std::this_thread::sleep_for(100ms);
   }
   if (fs::exists(files.made)) return {};

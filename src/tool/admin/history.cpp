@@ -155,14 +155,14 @@ void print(const std::string& path, const contents& what) {
             << "messages  " << what.messages << ", " << size_text(what.payload_bytes) << "\n";
   if (const ending_counts& all = what.transactions; all != ending_counts())
     std::cout << "MariaDB   " << all.committed << " transactions committed, " << all.rolled_back
-              << " rolled back, " << all.unknown << " without their end\n";
+              << " rolled back, " << all.unknown << " with an unknown outcome\n";
   if (what.members)
     std::cout << "members   " << base::join(what.members->members, ", ", &replica::member::name)
               << ", since position " << what.members_at << "\n";
   if (what.tail_from != 0) std::cout << "tail      " << tail_text(what) << "\n";
   if (!what.damage.empty())
     std::cout << "damage    after position " << what.read_upto << ": " << what.damage
-              << (what.is_in_use ? "; it may be what the node writes just now\n" : "\n");
+              << (what.is_in_use ? "; or the node is writing there just now\n" : "\n");
 }
 
 void print_message(position_t at, std::span<const std::byte> payload, ending how) {

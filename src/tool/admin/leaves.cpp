@@ -119,7 +119,7 @@ int rotate_leaves(const rotate_request& what, const asking& with) {
         "work");
     return code;
   }
-  tell("done: " + all + "; their links are made anew one by one, hauberk links shows how far that is");
+  tell("done: " + all + "; their links are replaced one by one, and hauberk links shows the progress");
   return done;
 }
 

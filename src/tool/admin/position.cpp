@@ -107,7 +107,8 @@ result<reach> read_reach(const std::string& path, const config& options, const s
   const auto disk = open_unlocked(path, *options.get("gcache.encryption_key_file"));
   if (!disk) return disk.error();
   if ((*disk)->is_in_use())
-    return error(errc::bad_file, path + " is in use: stop its node first, or ask that with hauberk status");
+    return error(errc::bad_file,
+                 path + " is in use: stop its node first, or ask the running node with hauberk status");
   history::ring all(**disk);
   if (const std::optional<error>& failure = all.failure(); failure) return *failure;
   const replica::file_state kept = history::keeper(all, 0).state();
@@ -138,13 +139,12 @@ void print(const reach& found, bool knows_state, bool knows_era, bool is_server)
     std::cout << "note      the history file does not know the history of these data, so they have no era. "
                  "Either the file is older, or they are of another group, or Galera has run on them\n";
   if (knows_state || (is_server && found.era != 0 && found.lost_upto == 0)) return;
-  std::cout << (is_server
-                    ? "note      the tables may have more: add --recovered with what mariadbd "
-                      "--wsrep-recover prints\n"
-                    : "note      if this node runs a service: there is no sound hauberk.snapshot, without "
-                      "which it cannot be forced. Give it that of another node, and ask again. For a state "
-                      "on disk or another program with data, add --recovered with their position, which a "
-                      "service logs at its start\n");
+  std::cout << (is_server ? "note      the tables may have more: add --recovered with what mariadbd "
+                            "--wsrep-recover prints\n"
+                          : "note      there is no sound hauberk.snapshot, and a service cannot be forced "
+                            "without its state. Copy that file from another node, and ask again. For a state "
+                            "on disk or another program with data, add --recovered with their position, "
+                            "which a service logs at its start\n");
 }
 
 std::string obstacle_to_position(const server_folder& server, bool knows_tables) {
@@ -222,11 +222,10 @@ int run_position(const position_request& what) {
     print(*found, !what.recovered.empty() || !state->history.is_nil(), knows_era, is_server);
   if (!what.json) print_notes(*options, server);
   if (!what.json && found->at.position < state->position)
-    std::cout
-        << "note      the data go on to position " << state->position
-        << ", but by this node's files the group went on without that part, as after a force or a restore. "
-           "If you have taken that back, this node has era 0 and position "
-        << state->position << "\n";
+    std::cout << "note      the data go on to position " << state->position
+              << ", but this node's files show that the group continued without that part, as after a force "
+                 "or a restore. If you have undone that force or restore, this node has era 0 and position "
+              << state->position << "\n";
   // A bootstrap without a state file knows no earlier view, so its numbers begin again.
   const std::vector<replica::launch>& launches = before->known.line.launches;
   if (!what.json && found->era != 0 && !launches.empty() && launches.front().behind != 0)
@@ -234,11 +233,9 @@ int run_position(const position_request& what) {
               << ", and its era counts from there. A node that has not been in the group since is older, "
                  "whatever its era\n";
   if (knows_era) return done;
-  return words.said(
-      bad_material,
-      "the history file does not know its era: it is damaged, new, or not yet durable. This node "
-      "may have the newest data all the same: it has if its position is higher than that of the "
-      "best other node");
+  return words.said(bad_material,
+                    "the history file does not know its era: it is damaged, new, or not yet durable. Choose "
+                    "this node all the same if its position is higher than that of the best other node");
 }
 
 }  // namespace hauberk::tool

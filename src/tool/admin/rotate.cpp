@@ -72,7 +72,7 @@ int run_rotate(const rotate_request& what) {
   const auto options = read_options(what.config_file, what.options);
   if (!options) return failed(options.error());
   if (what.leaves && (what.anchors || !what.changes.empty()))
-    return failed({errc::bad_option, "--leaves goes alone: --ca and KEY=VALUE are changes of their own"});
+    return failed({errc::bad_option, "--leaves cannot be combined with --ca or KEY=VALUE"});
   const auto changes = what.leaves ? std::string() : text_of(what);
   if (!changes) return failed(changes.error());
   const auto with = asking_with(*options, what.peer);

@@ -73,7 +73,7 @@ class group_report {
     if (const auto& group = said_.last.group)
       made += "view " + std::to_string(group->view_number) + ", history " + to_string(group->history) + '\n';
     if (is_durable() && !keepers().empty())
-      made += "commits are durable; the keepers are " +
+      made += "commits are durable; the keepers, whose disks store them, are " +
               base::join(keepers(), ", ", [](const auto& keeper) { return fit(keeper.name); }) + '\n';
     if (const monitor::finding* open = openness())
       made += open->title + ". " + open->detail + ' ' + open->advice + '\n';

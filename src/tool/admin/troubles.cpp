@@ -14,12 +14,12 @@ std::vector<member_trouble> troubles_of(const mesh::member_report& member, std::
   using kind = member_trouble::kind;
   std::vector<member_trouble> troubles;
   if (member.not_after != 0 && member.not_after <= now)
-    troubles.push_back({kind::certificate_ended, "its certificate has ended"});
+    troubles.push_back({kind::certificate_ended, "its certificate has expired"});
   if (!member.state) return troubles;
   if (member.state->is_silent) troubles.push_back({kind::silent, "does not answer"});
   if (member.state->is_arbitrator && member.state->weight == 0 && member.state->weight_wanted > 0)
     troubles.push_back(
-        {kind::arbitrator_without_vote, "has no vote until it has caught up (is its line too slow?)"});
+        {kind::arbitrator_without_vote, "has no vote until it has caught up (is its network too slow?)"});
   else if (member.state->is_catching_up)
     troubles.push_back({kind::catching_up, "is catching up"});
   if (member.state->is_behind)

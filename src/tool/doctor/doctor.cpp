@@ -111,16 +111,16 @@ class report {
       return;
     }
     const bool has_been_asked = has_answer_ || !greeted_.empty();
-    const std::string verdict = has_obstacle_     ? "as it is, this node cannot join"
+    const std::string verdict = has_obstacle_     ? "this node cannot join until you correct what is bad"
                                 : !doubt_.empty() ? doubt_
                                 : counts_[2] != 0 ? "this node can join, but correct what is bad first"
-                                : has_been_asked  ? "this node can join"
-                                                  : "this node can join as far as its own files show, and no "
-                                                    "peer could be asked";
+                                : has_been_asked
+                                    ? "this node can join"
+                                    : "this node's own files allow it to join, but no peer could be asked";
     std::cout << lines_[2] << group_lines_ << lines_[1] << remarks_ << lines_[0] << policy_ << counts_[0]
               << " good, " << counts_[1] << (counts_[1] == 1 ? " warning, " : " warnings, ") << counts_[2]
               << " bad: " << verdict
-              << (has_differences_ ? "; the running node does not go by all of these settings" : "")
+              << (has_differences_ ? "; the running node does not use all of these settings" : "")
               << (trouble_of_group_.empty() ? "" : "; the group is not well: " + trouble_of_group_) << '\n';
   }
   /// The peers that accept this node, and therefore have its policy.
@@ -157,7 +157,7 @@ finding examine_clock(std::int64_t now) {
             "clock",
             {},
             "no time service sets this clock, which says " + time,
-            "run chrony or systemd-timesyncd, since certificates are judged by this clock"};
+            "run chrony or systemd-timesyncd, since this clock decides whether a certificate is valid"};
   return {grade::good, "clock", {}, time + ", kept by a time service"};
 }
 
@@ -175,13 +175,13 @@ void examine_policy(const own_policy& by, const std::string& folder, report& int
         {grade::bad, "policy", whose, by.problem->text, "correct that, or set those options at all nodes",
          fmt::format("this node cannot follow the group's policy (number {}, from {}): {}", by.number, folder,
                      by.problem->text)});
-  into.add(report::here,
-           {grade::good,
-            "policy",
-            {},
-            whose + (by.difference.empty()
-                         ? ""
-                         : "; the options differ from it ('there' is the group): " + by.difference)});
+  into.add(report::here, {grade::good,
+                          "policy",
+                          {},
+                          whose + (by.difference.empty()
+                                       ? ""
+                                       : "; the options ('here') differ from the group's policy ('there'): " +
+                                             by.difference)});
 }
 
 void examine_options(const config::values& values, report& into) {
@@ -254,7 +254,7 @@ server_findings examine_server_file(const config::values& values, const std::str
     into.add(report::here, {one.may_be_meant ? grade::warning : grade::bad, "my.cnf",
                             "files that the server reads whole", one.what, one.change, one.problem});
   if (server.bootstraps)
-    into.doubt("as it is, this node tries to bootstrap a cluster instead of joining one");
+    into.doubt("with these settings, this node tries to bootstrap a cluster instead of joining one");
   if (!server.missing.empty())
     into.doubt("this node cannot join, unless its command line sets " + base::join(server.missing, ", "));
   return server;
@@ -311,7 +311,7 @@ void examine_running(const config& options, const running_node& node, const serv
     return into.add_remark("not compared with a running node: " + node.why);
   into.add_comparison(compare_with_node(options, node));
   if (server.has_allow_list)
-    into.add_remark("not compared: wsrep_allowlist; the server goes by its table mysql.wsrep_allowlist");
+    into.add_remark("not compared: wsrep_allowlist; the server uses its table mysql.wsrep_allowlist");
 }
 
 /// Whether this process is the one that listens where these options say, seen from this machine.
@@ -415,7 +415,7 @@ void examine_group(const config::values& node, bool is_running, visitor who,
     return add_differences(compare_servers({who, address}, *said, compares_rows), into);
   }
   if (compares_rows)
-    into.add_remark("rows not compared: this is no running member of a MariaDB cluster with others");
+    into.add_remark("rows not compared: that needs a running MariaDB server whose cluster has other servers");
 }
 
 void examine_tables_of(const server_findings& server, report& into) {
@@ -475,7 +475,7 @@ int run_doctor(const doctor_request& what) {
     for (const std::string& peer : what.peers)
       all.add(peer,
               {grade::warning, "reach", "to ask it", "not asked: a node does not start with these options",
-               "correct what is bad here, then ask again",
+               "correct what is bad at this node, then run doctor again",
                "this peer was not asked, because a node does not start with these options"});
   }
   all.sum_up();

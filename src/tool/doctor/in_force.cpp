@@ -55,7 +55,7 @@ class comparing {
     made_.is_complete = true;
     if (made_.differences == 0)
       made_.all.push_back(
-          {grade::good, "in force", {}, "Hauberk's security settings are those of these options"});
+          {grade::good, "in force", {}, "the running node uses the security settings of these options"});
     return std::move(made_);
   }
 

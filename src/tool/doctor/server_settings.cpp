@@ -109,12 +109,12 @@ void examine_receiver(const server_variables& set, const wsrep::configuration& c
   const bool is_local_port = address && mesh::is_loopback(address->host) && address->port;
   if (method == "mysqldump")
     found.push_back(set.judge(name, is_local_port, "127.0.0.1:" + set.find("port").value_or("3306"), "AUTO",
-                              "a full copy by mysqldump needs this server's local port for clients"));
+                              "an SST by mysqldump needs this server's local port for clients"));
   if (method == "mariabackup" && configured.backup_bind_address().empty())
     found.push_back(
         {grade::warning, "sockopt", "bind=127.0.0.1", "no bind address",
          "add sockopt=bind=127.0.0.1 to the section [sst]",
-         "any machine can reach the script that takes a full copy, and write the data directory"});
+         "any machine can reach the script that receives an SST, and write to the data directory"});
 }
 
 /// In a durable cluster without a binary log no value is wrong by itself.
@@ -122,12 +122,11 @@ finding examine_flush(const server_variables& set, bool is_durable, bool has_log
   const std::string name = "innodb_flush_log_at_trx_commit";
   const bool syncs = set.number(name, 1) % 2 == 1;
   if (is_durable && !has_log_bin)
-    return set.explain(
-        name, "1",
-        syncs ? "2 is faster and as safe, unless a tool such as Pacemaker or a Kubernetes operator "
-                "chooses the server that bootstraps"
-              : "set it to 1 if a tool such as Pacemaker or a Kubernetes operator chooses the "
-                "server that bootstraps");
+    return set.explain(name, "1",
+                       syncs ? "2 is faster and as safe, unless a tool such as Pacemaker or a Kubernetes "
+                               "operator chooses the server that bootstraps"
+                             : "set it to 1 if a tool such as Pacemaker or a Kubernetes operator chooses the "
+                               "server that bootstraps");
   return set.judge(name, syncs, "1", "1",
                    is_durable ? short_log
                               : "without pc.durable=yes, acknowledged commits are lost if all servers lose "
@@ -261,7 +260,7 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
     if (is_installed(program)) return false;
     found.push_back({how, name, "the program " + program + " for " + method, "none in the PATH", change,
                      fmt::format("the method {} needs the program {}, which is not in the PATH, so the "
-                                 "server can neither take nor give a full copy",
+                                 "server can neither receive nor send an SST",
                                  method, program)});
     return true;
   };

@@ -60,8 +60,7 @@ constexpr auto table_checks = std::to_array<table_check>({
      "convert them to InnoDB, or see 'Which tables are replicated' in the manual"},
     {"key",
      "these tables have no primary key, so the other servers may scan them for each row that changes: {}; "
-     "that "
-     "makes those servers lag",
+     "that makes those servers lag",
      "add a primary key with ALTER TABLE"},
     {"foreign",
      "with this release of MariaDB, the foreign keys on these columns can stop the servers that apply a "

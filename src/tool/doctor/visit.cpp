@@ -88,8 +88,7 @@ bool visiting::blame_path(const error& why) {
   if (lost.empty()) return false;
   add_bad("path", "packets of every size to arrive", "the network loses packets: ", lost,
           "find the largest packet that passes (`ping -M do -s 1372 HOST`), and give the interfaces an MTU "
-          "28 bytes "
-          "above it");
+          "28 bytes above it");
   return true;
 }
 
@@ -104,7 +103,7 @@ void visiting::describe_peer() {
   const tls::certificate& own = who_.security->own();
   if (meets_itself(*peer) || tls::shared_serials({own, *peer}).empty()) return;
   add(grade::warning, "serial", "a serial that no other certificate of the CA has",
-      "the peer's certificate has ours, " + own.serial,
+      "the same serial as this node's, " + own.serial,
       "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole group",
       "the certificates of the peer and of this node have the same serial number, " + own.serial +
           ", so neither can be revoked without the other");
@@ -132,8 +131,7 @@ void visiting::judge(const wire::message& answer) {
                "the peer accepts this node, which takes over the group's pc.durable");
   if (refused != nullptr)
     return add_bad("acceptance", "a hello: that this node may be a member", "this node was ",
-                   "refused: " + link::printable(refused->text),
-                   "correct that at one of the two ('here' is this node, 'there' the peer)");
+                   "refused: " + link::printable(refused->text), "correct that at this node or at the peer");
   if (const auto* theirs = std::get_if<mesh::hello>(&answer)) return judge_hello(*theirs);
   add_bad("acceptance", "a hello", "the peer did not answer with a greeting, but with ", "another frame",
           "check that it is a Hauberk node of a compatible version");
@@ -143,8 +141,8 @@ void visiting::judge_clock(std::int64_t ahead) {
   const std::string words = mesh::clock_words(ahead);
   if (words.empty()) return add(grade::good, "peer's clock", {}, "it agrees with ours");
   add(grade::warning, "peer's clock", "the time that we have", "it is " + words,
-      "run a time service (chrony, systemd-timesyncd) on both machines, since certificates are judged by "
-      "these clocks");
+      "run a time service (chrony, systemd-timesyncd) on both machines, since these clocks decide whether a "
+      "certificate is valid");
 }
 
 /// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
@@ -162,7 +160,7 @@ void visiting::judge_lists(const std::vector<base::list_id>& theirs) {
     } else if (own == ours.end() || is_newer(one, own->id)) {
       add(grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
           own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
-          "put the newest into socket.ssl_crl; until then this node hears of it from its peers",
+          "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
           fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
                       own == ours.end() ? "none" : "only " + tls::list_words(own->id)));
     } else {
@@ -200,7 +198,7 @@ void visiting::judge_hello(const mesh::hello& theirs) {
   if (const auto why = link::check_hello(who_.mine, theirs, through)) {
     add_bad("greeting", "a hello that this node accepts, too",
             "this node would refuse the peer: ", link::printable(why->here),
-            "correct that at one of the two");
+            "correct that at this node or at the peer");
   } else {
     add(grade::good, "greeting", {},
         "'" + link::printable(theirs.name) + "' of group '" + link::printable(theirs.group) + "', protocol " +

@@ -112,8 +112,8 @@ void sequencer::hear_skip(const ordered& one, const wire::Skip& said) {
   if (has_gone_beyond && said.may_lose() && !is_apart_) to_.save_left_out(said.from(), one.at - 1);
   if (has_gone_beyond)
     to_.warn("this server has read up to position " + std::to_string(last_) + ", and " +
-             std::string(one.sender) + " has given up all from position " + std::to_string(said.from()) +
-             " on. Its log says whether it has saved transactions from there");
+             std::string(one.sender) + " has decided to skip all transactions from position " +
+             std::to_string(said.from()) + " on. That server's log says whether it has saved them");
   if (!std::exchange(is_apart_, true)) {
     skips_.clear();
     to_.set_apart(true);
@@ -194,7 +194,7 @@ void sequencer::find_way_out() {
   if (way.what == way_out::kind::wait) return;
   const std::string lack = is_apart_ ? "the data here may differ from the cluster's"
                                      : "no member remembers whether the transaction at position " +
-                                           std::to_string(next) + " was refused";
+                                           std::to_string(next) + " failed certification";
   if (way.what == way_out::kind::copy) {
     give_up(lack + ", and " +
             (is_unjudged ? "no member can certify what follows"
@@ -203,16 +203,14 @@ void sequencer::find_way_out() {
     if (std::exchange(awaited_, way) == way) return;
     const std::string step =
         is_unjudged
-            ? ". None that runs can. Start any that is down"
+            ? ". No running server can, so start any server that is down"
             : ", whose data may be newer: start it if it is down, or put back its files if it has lost them";
-    to_.tell_wait(lack + ". This server waits for " + way.whom + step +
-                  (way.may_be_renamed
-                       ? ". If that server was only renamed, start it once more under its old name"
-                       : "") +
-                  ". If none can come, stop all servers, write "
-                  "safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares them), "
-                  "and start that with "
-                  "--wsrep-new-cluster");
+    to_.tell_wait(
+        lack + ". This server waits for " + way.whom + step +
+        (way.may_be_renamed ? ". If that server was only renamed, start it once more under its old name"
+                            : "") +
+        ". If no such server can return, stop all servers, write safe_to_bootstrap: 1 to grastate.dat at the "
+        "newest one (hauberk position compares them), and start it with --wsrep-new-cluster");
   } else if (skipped_for_ != others_.asked()) {
     send_skip(*from, lack);
   }
@@ -227,13 +225,12 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   if (may_be_acknowledged && !to_.may_overrule()) {
     const way_out way{way_out::kind::wait_away, "a server that has them"};
     if (std::exchange(awaited_, way) != way)
-      to_.tell_wait("this server cannot apply the transactions from position " + std::to_string(from) +
-                    " on, and its bootstrap must not give them up (pc.overrule=no, a cluster manager's "
-                    "choice, or grastate.dat was missing). Start the other servers. If none can come, stop "
-                    "all servers, write "
-                    "safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares "
-                    "them), and start that "
-                    "with --wsrep-new-cluster and without pc.overrule=no");
+      to_.tell_wait(
+          "this server cannot apply the transactions from position " + std::to_string(from) +
+          " on, and its bootstrap must not give them up (pc.overrule=no, a cluster manager's choice, or "
+          "grastate.dat was missing). Start the other servers. If they are gone for good, stop all servers, "
+          "write safe_to_bootstrap: 1 to grastate.dat at the newest one (hauberk position compares them), "
+          "and start it with --wsrep-new-cluster and without pc.overrule=no");
     return;
   }
   // A server in doubt may also have re-formed the group, with no more than those whose data are sound.
@@ -241,7 +238,7 @@ void sequencer::send_skip(position_t from, const std::string& lack) {
   awaits_joiners_ = (may_be_acknowledged || may_replace_sound_data) && to_.expects_joiners();
   if (awaits_joiners_) return;
   skipped_for_ = others_.asked();
-  to_.warn(lack + ", and in this cluster no server has newer data: the cluster goes on from these");
+  to_.warn(lack + ", and no running server has newer data: the cluster continues from this server's data");
   if (may_be_acknowledged) to_.save_left_out(from, newest_);
   wire::Skip& skip = *note_.emplace().mutable_skip();
   skip.set_from(from);

@@ -66,8 +66,7 @@ std::optional<std::string> stays::obstacle_to_start(const found_data& data) cons
   if (way_ != way::founding) return std::nullopt;
   if (data.verdict.because == data_verdict::cause::from_galera)
     return "It may not be safe to bootstrap the cluster from this node: it was not the last to leave its "
-           "Galera "
-           "cluster, or all were killed, and others may have newer data. Start the server whose " +
+           "Galera cluster, or all were killed, and others may have newer data. Start the server whose " +
            path_ +
            " says safe_to_bootstrap: 1 with --wsrep-new-cluster. If none does, write that line at the "
            "server with the highest position (mariadbd --wsrep-recover shows it)";
@@ -88,8 +87,8 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
   }
   if (has_been_in_ && data.is_unplaced && way_ == way::joining) {  // the others may be waiting for these data
     restart(
-        "this server has failed, and only its tables know their position. It ends, and joins with that "
-        "at its next start");
+        "this server has failed, and has to read its position from its tables. It ends, and joins from that "
+        "position at its next start");
     return std::nullopt;
   }
   const bool takes_over = data.verdict.because == data_verdict::cause::from_galera && !has_been_in_;
@@ -111,10 +110,9 @@ bool stays::is_chosen(const found_data& data) {
   if (data.state)
     return data.state->is_safe_to_bootstrap && (data.state->is_own || data.state->history != uuid());
   if (data.here)
-    common_.say(log_level::warning,
-                "Could not open state file for reading: " + path_ +
-                    ": this server may begin a new cluster now, which lacks the data that "
-                    "only others have");
+    common_.say(log_level::warning, "Could not open state file for reading: " + path_ +
+                                        ": without that file this server is allowed to bootstrap. If it "
+                                        "does, newer data at other servers are lost");
   return true;
 }
 
@@ -137,10 +135,9 @@ std::optional<std::string> obstacle_to_copy(std::string_view method, const std::
 std::optional<std::string> stays::objection_to_copy(const recovered_position& at,
                                                     const found_data& data) const {
   if (data.has_lone_commits && data.history != at.history)
-    return "split brain: this server went on by pc.ignore_sb, and has transactions that the running cluster "
-           "lacks. A copy would discard them, so it does not join. To read them, start it with "
-           "--wsrep-on=OFF. "
-           "To give them up, remove " +
+    return "split brain: this server continued under pc.ignore_sb, and has transactions that the running "
+           "cluster lacks. A copy would discard them, so it does not join. To read them, start it with "
+           "--wsrep-on=OFF. To give them up, remove " +
            path_ + " and start it again";
   if (data.is_restoring) return unfinished_restore;
   if (data.sst_method == "skip") return skip_refusal;
@@ -274,8 +271,8 @@ bool stays::end(const farewell& last, position_t last_message, const found_data&
     common_.say(
         log_level::error,
         "this server is out of the group: " + last.text +
-            (keeps_data   ? ". The others were forced to go on without it, and may lack transactions that "
-                            "it has. It keeps its data: save what is needed, then start it again"
+            (keeps_data   ? ". The others were forced to go on without it, and may lack transactions that it "
+                            "has. It keeps its data: save the data that you need, then start it again"
              : needs_copy ? ". It ends, and takes a copy of the state at its next start"
                           : ""));
   view.is_failure = has_failed;

@@ -31,7 +31,7 @@ constexpr auto all_passages = std::to_array<passage>({
     // The state file lies in the database's folder
     {"unless the group was renamed, correct group.name or node.state_dir, and start this node again",
      "unless the cluster was renamed, correct wsrep_cluster_name and start this server again"},
-    {". Who replaces the state by hand has to empty node.state_dir, too",
+    {". If you replace its state by hand, also empty its node.state_dir",
      ". After restoring a backup by hand, delete the old hauberk.gvwstate.dat in the datadir"},
     {"a copied machine needs a node.name, a certificate and an empty node.state_dir of its own",
      "a copied machine needs a wsrep_node_name and a certificate of its own, and its copy of the file "

@@ -545,7 +545,7 @@ TEST_F(DurableGroupState, AKeeperThatNeedsACopyMakesTheQuorum) {
 
   enter("db3", old);
   ASSERT_EQ(all_.size(), 2U);
-  EXPECT_THAT(words_.said(), HasSubstr("joins as an arbitrator"));
+  EXPECT_THAT(words_.said(), HasSubstr("acts as an arbitrator"));
   EXPECT_TRUE(has_keepers(2));
   ASSERT_TRUE((**writer_).wait_primary(patience));
   const std::size_t before = writer_->messages;

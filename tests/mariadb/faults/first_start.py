@@ -90,7 +90,7 @@ def with_arbitrator(cluster, _):
         known = len(first.log())
         with open(first.folder / "data/aria_log_control", "r+") as held:
             fcntl.lockf(held, fcntl.LOCK_EX)  # the server waits for this lock
-            first.start(NEW)
+            first.start(NEW, "--wsrep-debug=SERVER")  # for the views that change only keepers
             wait("the arbitrator is a keeper", lambda: "view 7 of" in first.log()[known:])
             first.kill()
         demand("n1 has noted no position", not (first.folder / "data/grastate.dat").exists())

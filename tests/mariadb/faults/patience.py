@@ -132,4 +132,4 @@ def restored_beside_new(cluster, _):
     with step("all start without --wsrep-recover, and wait"):
         for one in cluster.servers:
             one.start()
-        wait("n1 says why", lambda: "has data of an earlier one" in first.log())
+        wait("n1 says why", lambda: "has data of an earlier group" in first.log())

@@ -36,7 +36,7 @@ bool asks_for_force_here(const node& one) {
 
 /// By the list in the latest words of `at` about two lines.
 bool is_in_named_line(const node& one, const node& at) {
-  constexpr std::string_view before = "One of them is at";
+  constexpr std::string_view before = "One version is at";
   const auto said = std::find_if(at.complaints.rbegin(), at.complaints.rend(),
                                  [&](const std::string& line) { return line.find(before) != line.npos; });
   if (said == at.complaints.rend()) return false;
@@ -94,7 +94,7 @@ bool administrator::follow_advice(force may_need, bool has_started_all) {
   for (node* one : group_.nodes) {
     const auto done = done_.find(one->index);
     const bool has_wrong_data = done != done_.end() && done->second.has_wrong_data;
-    const bool is_meant = has_said(*one, one->name + " (here, but its data are of another history");
+    const bool is_meant = has_said(*one, one->name + " (it runs, but its data do not match");
     if (!has_wrong_data || one->serves() || !is_meant) continue;
     stop_in_order(*one);
     one->replace_data({});
@@ -304,7 +304,7 @@ void administrator::stop_wrong_line(node& at) {
   if (group_.run_until(runs, reads_logs_after)) return;
   // Its wait may have timed out meanwhile.
   for (node* one : group_.nodes)
-    if ((one->is_up() || one->has_failed()) && has_said(*one, "is gone for good, "))
+    if ((one->is_up() || one->has_failed()) && has_said(*one, "files are gone for good, "))
       return force_newest(*one);
 }
 

@@ -272,7 +272,8 @@ void administrator::start_with_older_data(node& last, const backup& older) {
   last.reach(moment::data_restored);
   for (node* one : shuffled()) start(*one);
   if (!group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s)) {
-    if (!last.has_complained_of("Put the newest ones back")) fail("advice_works", group_.describe());
+    if (!last.has_complained_of("If you have the newest data, put them back"))
+      fail("advice_works", group_.describe());
     stop_in_order(last);
     last.replace_data(newest_folder.data);
     last.disk.write("grastate.dat", newest_folder.files.at("grastate.dat"));
@@ -336,7 +337,7 @@ void administrator::crash_and_lose_tables() {
   for (node* one : shuffled()) start(*one);
   const bool is_back =
       group_.run_until([this] { return std::ranges::any_of(group_.nodes, &node::serves); }, 20s);
-  const bool asks_for_tables = last.front()->has_complained_of("Put the newest ones back");
+  const bool asks_for_tables = last.front()->has_complained_of("If you have the newest data, put them back");
   // After a failed replay they may wait for another cause, whose advice has to work as usual.
   if (!is_back && (asks_for_tables || !fails_first)) {
     if (!asks_for_tables) fail("advice_works", group_.describe());

@@ -144,7 +144,7 @@ TEST_F(PolicyChange, WhoIsLateIsNamedWithItsLastWords) {
   prove(1, proof::pending, "no link with a yet");
   run(11s);
   ASSERT_EQ(answers_.size(), 1U);
-  EXPECT_EQ(answers_[0].text, "b has not proved it within 10 s: no link with a yet");
+  EXPECT_EQ(answers_[0].text, "b has not confirmed it within 10 s: no link with a yet");
   EXPECT_EQ(steps_[0].back().culprit, "b");
 }
 
@@ -196,7 +196,7 @@ TEST_F(PolicyChange, WhatWasMadeFromAnOlderOneUndoesNothing) {
   EXPECT_EQ(answers_[0].reason, errc::ok);
   EXPECT_EQ(answers_[1].reason, errc::superseded);
   EXPECT_EQ(answers_[1].text, "the group's policy is number " + std::to_string(first + 1) +
-                                  " now, and this was made from number " + std::to_string(first) +
+                                  " now, but this change was based on number " + std::to_string(first) +
                                   ": look at what has changed, and ask again");
   EXPECT_EQ(applied_[0].back().text, "new");
   EXPECT_TRUE(applied_[0].back().prepared.empty());

@@ -83,7 +83,7 @@ class claimed_files : public testing::Test {
 
 TEST_F(claimed_files, need_a_quorum_with_the_ids_that_the_view_names) {
   add('a', three_, 10);
-  EXPECT_EQ(those().missing(), "it needs 1 of b, c");
+  EXPECT_EQ(those().missing(), "it needs 1 more of these nodes: b, c");
   add('b', three_, 10).file.id = process_of('z');
   EXPECT_FALSE(those().has_quorum());
   add('c', three_, 8);
@@ -161,7 +161,8 @@ TEST_F(claimed_files, fear_that_a_damaged_one_went_on_alone_only_if_its_state_fi
   add('a', changing, 12);
   claim& damaged = add('c', three_, 8);
   damaged.file.lost = {2, 14};
-  EXPECT_EQ(those().missing().find("and 1 of c"), std::string::npos) << "c could go on with b only";
+  EXPECT_EQ(those().missing().find("and 1 more of these nodes: c"), std::string::npos)
+      << "c could go on with b only";
   EXPECT_FALSE(those().has_quorum());
   claim& other = add('b', three_, 10);
   EXPECT_TRUE(those().has_quorum());
@@ -214,7 +215,7 @@ TEST_F(claimed_files, do_not_count_one_whose_application_is_in_a_history_that_th
   claim& restored = add('b', three_, 65);
   restored.recovered = {process_of('x'), 260};
   EXPECT_FALSE(those().has_quorum());
-  EXPECT_NE(those().missing().find("b (here, but its data are of another history"), std::string::npos);
+  EXPECT_NE(those().missing().find("b (it runs, but its data do not match"), std::string::npos);
   add('c', three_, 65);
   EXPECT_TRUE(those().has_quorum());
 }
@@ -368,7 +369,7 @@ TEST_F(one_keeper, knows_that_a_voter_with_a_file_that_works_is_becoming_a_keepe
 TEST(Loss, IsNotSaidToBeginAtTheFirstPositionIfNothingIsKnownToBeShared) {
   EXPECT_THAT(words_for_loss(7, {the_history, 9}), HasSubstr("without positions 8 to 9 of"));
   EXPECT_THAT(words_for_loss(0, {the_history, 9}), HasSubstr("without positions up to 9 of"));
-  EXPECT_THAT(words_for_loss(0, {the_history, 9}), HasSubstr("It is not known how many"));
+  EXPECT_THAT(words_for_loss(0, {the_history, 9}), HasSubstr("The first lost position is not known"));
 }
 
 TEST_F(one_keeper, ends_a_change_of_keepers_only_by_a_count_in_its_own_era) {

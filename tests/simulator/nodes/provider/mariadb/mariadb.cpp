@@ -192,7 +192,7 @@ void mariadb::disconnect() {
 void mariadb::log(abi::log_level level, const std::string& text) {
   static constexpr auto signs = std::to_array<std::pair<std::string_view, moment>>({
       {"This server waits for", moment::waits_for_absent},
-      {"the cluster goes on from these", moment::skipped},
+      {"the cluster continues from this server's data", moment::skipped},
       {": this server takes a copy", moment::left_for_copy},
       {"this server takes a dump", moment::dump_at_running},
       {"Inconsistency detected", moment::outvoted},
