@@ -51,7 +51,7 @@ std::string policy_mismatch(const link_end& own, const link_end& peer) {
 std::string quoted(const std::string& name) { return "'" + printable(name, 255) + "'"; }
 
 std::string group_difference(const link_end& own, const link_end& peer) {
-  return fmt::format("group.name is {} {} and {} {}", quoted(own.hello.group), own.place,
+  return fmt::format("group.name is '{}' {} and {} {}", printable(own.hello.group, 255), own.place,
                      quoted(peer.hello.group), peer.place);
 }
 

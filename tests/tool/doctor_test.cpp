@@ -111,9 +111,9 @@ TEST_F(Doctor, SaysWhatThePeerHoldsAgainstIt) {
   const auto one = member(options(db1_, "db1"));
   const std::string good = options(db2_, "db2");
   const std::map<std::string, std::string> wrong{
-      {"; group.name=other", "group.name is 'other' here and 'g' there"},
-      {"; socket.ssl_compression=lz4", "socket.ssl_compression is lz4 here and none there"},
-      {"; socket.ssl_groups=P-256:X25519", "socket.ssl_groups is P-256:X25519 here and "}};
+      {"; group.name=other", "group.name is 'g' at db1 and 'other' at db2"},
+      {"; socket.ssl_compression=lz4", "socket.ssl_compression is none at db1 and lz4 at db2"},
+      {"; socket.ssl_groups=P-256:X25519", " at db1 and P-256:X25519 at db2"}};
   for (const auto& [change, words] : wrong) {
     const verdict said = ask(good + change);
     EXPECT_EQ(said.code, 5) << change;
@@ -336,7 +336,7 @@ TEST_F(Doctor, WordsForPeople) {
   std::ofstream(config) << lines << '\n';
   process by_file({"doctor", "--config", config});
   EXPECT_EQ(by_file.wait_exit(), 0) << by_file.out();
-  EXPECT_THAT(by_file.out(), HasSubstr("0 bad: this node can join"));
+  EXPECT_THAT(by_file.out(), HasSubstr("0 bad: this node's own files allow it to join"));
   process misspelt({"doctor", "--options", "group.nam=g"});
   EXPECT_EQ(misspelt.wait_exit(), 2);
   process nothing({"doctor"});

@@ -55,7 +55,8 @@ TEST_F(OwnPolicy, TheDoctorJudgesANodeAsItWillStart) {
   ASSERT_EQ(nodes_[2]->wait_exit(), 0) << nodes_[2]->err();
   more_ += "gcs.fc_policy=evict\n";
   write_config(2);
-  EXPECT_THAT(got(examine(2, 5), address(0), "acceptance"), HasSubstr("gcs.fc_policy is evict here"));
+  EXPECT_THAT(got(examine(2, 5), address(0), "acceptance"),
+              HasSubstr("gcs.fc_policy is throttle at n1 and evict at n3"));
 }
 
 }  // namespace

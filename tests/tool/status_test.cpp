@@ -198,8 +198,11 @@ TEST_F(Status, WhoIsMissingAndWhoHasNoQuorum) {
     return alone.out.starts_with("g: not primary");
   })) << alone.out;
   EXPECT_EQ(alone.code, 8);
-  EXPECT_THAT(alone.out, AllOf(HasSubstr("\nno member that answers has a quorum\n"),
-                               testing::ContainsRegex("\nn2 .*does not answer")));
+  EXPECT_THAT(alone.out,
+              AllOf(HasSubstr("\nno quorum among the members that answer: their writes are stopped\n"),
+                    testing::ContainsRegex("\nn2 .*does not answer")));
+  // Both would fail without a quorum.
+  EXPECT_THAT(alone.out, testing::Not(testing::ContainsRegex("member evict|[Aa]dd (an)?other")));
 }
 
 TEST_F(Status, AGoodFirstStartLogsAFewLines) {
@@ -226,6 +229,7 @@ TEST_F(Status, ARestartedKeeperNamesThoseThatItNeeds) {
   said alone;
   EXPECT_TRUE(eventually([&] { return (alone = status(1)).out.find("it needs") != std::string::npos; }));
   EXPECT_THAT(alone.out, AllOf(HasSubstr("n1"), HasSubstr("are then lost")));
+  EXPECT_THAT(alone.out, testing::Not(testing::ContainsRegex("member evict|[Aa]dd (an)?other")));
   EXPECT_EQ(alone.code, 8);
 }
 
