@@ -118,10 +118,10 @@ class GroupTest(unittest.TestCase):
         for i in range(1, len(self.names)):
             self.start(i)
 
-    def monitor(self, *arguments, interval=0.1):
+    def monitor(self, *arguments, interval=0.1, config="0.cnf"):
         self.monitors += 1
         log = f"monitor{self.monitors}.log"
         listen = [] if "--listen" in arguments else ["--listen", "127.0.0.1:0"]
-        process = self.spawn(log, TOOL, "monitor", "--config=0.cnf", f"--interval={interval}", *listen,
+        process = self.spawn(log, TOOL, "monitor", f"--config={config}", f"--interval={interval}", *listen,
                              *arguments)
         return Monitor(process, self.folder / log)

@@ -23,6 +23,9 @@ if(HAUBERK_TOOL)
   add_test(NAME mishaps COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/mishaps.sh)
   set_tests_properties(mishaps PROPERTIES LABELS tool TIMEOUT 120 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")
 
+  add_test(NAME advice COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/advice.py)
+  set_tests_properties(advice PROPERTIES LABELS tool TIMEOUT 240 ENVIRONMENT "HAUBERK=$<TARGET_FILE:hauberk_tool>")
+
   foreach(check admission outage own_name paths)
     add_test(NAME ${check} COMMAND ${PROJECT_SOURCE_DIR}/tests/network/${check}.sh)
     set_tests_properties(${check} PROPERTIES LABELS tool TIMEOUT 120 SKIP_RETURN_CODE 77
