@@ -103,6 +103,8 @@ class Page(GroupTest):
         self.cut((1, 2), (0, 2), (0, 1))
         browser.wait_for("#verdict", "No quorum: writes are stopped")
         eventually(lambda: browser.texts(".side .badge") == ["no quorum"] * 3, lambda: browser.texts(".side"))
+        browser.wait_for("#figures", "the monitor reaches 3 of 3")
+        browser.wait_for("#figures", "LinksEncrypted")
         self.look("no-quorum")
 
         self.cut()

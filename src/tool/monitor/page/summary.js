@@ -14,7 +14,7 @@ export function verdictOf(status) {
 }
 
 const withCode = (text) =>
-  text.split(/`([\w.:=' -]+)`/).map((part, i) => (i % 2 === 1 ? html("code", {}, part) : part));
+  text.split(/`([\w.:=' ()-]+)`/).map((part, i) => (i % 2 === 1 ? html("code", {}, part) : part));
 
 export function findingList(status) {
   const isOld = status.primary === null && status.answered_ms !== null;
@@ -42,22 +42,29 @@ function nextExpiry(status) {
 function encryptionFigure(status) {
   const known = status.links.filter((link) => link.protection);
   const encrypted = known.filter((link) => link.encrypted).length;
-  if (known.length === 0) return figure("Links", "–", `no link is known; ${nextExpiry(status)}`);
+  const hasTls = status.members.some((member) => member.certificate); // a plaintext group shows no certificates
+  if (known.length === 0) return figure("Links", hasTls ? "Encrypted" : "–", `none is known to be up; ${nextExpiry(status)}`);
   if (encrypted === 0) return figure("Links", "Not encrypted", "anybody on the network can read them");
   return figure("Links", encrypted === known.length ? "Encrypted" : "Partly encrypted", nextExpiry(status));
+}
+
+function storageOfCommits(status) {
+  if (status.primary === false) return "none without a quorum";
+  if (status.durable === null) return "unknown";
+  return status.durable ? "each is on the disks of a quorum" : "kept in memory only";
 }
 
 export function figureList(status) {
   const expected = Math.max(status.expected_size ?? 0, status.members.length);
   const leader = status.members.find((member) => member.leader);
+  const answering = status.members.filter((member) => member.answers).length;
   const last = status.samples.at(-1) ?? {};
   const [rate, median] = [last.commits_per_second ?? null, last.latency_median_seconds ?? null];
   return [
     status.primary
       ? figure("Members", `${status.sides[0].members.length} of ${expected}`, leader ? `led by ${leader.name}` : "electing a leader")
-      : figure("Members", "–", `${status.members.filter((member) => member.answers).length} answering the monitor`),
-    figure("Commits per second", rate === null ? "–" : format.count(rate),
-      status.durable === null ? "unknown" : status.durable ? "each is on the disks of a quorum" : "kept in memory only"),
+      : figure("Members", "–", `the monitor reaches ${answering}${expected === 0 ? "" : ` of ${expected}`}`),
+    figure("Commits per second", rate === null ? "–" : format.count(rate), storageOfCommits(status)),
     median === null
       ? figure("Commit latency", "–", rate === 0 ? "no commits now" : "none is reported")
       : figure("Commit latency", format.latency(median), `median; 99% within ${format.latency(last.latency_99_seconds)}`),
