@@ -117,8 +117,9 @@ class Case(GroupTest):
             self.add_options(i, f"socket.ssl_cert={name}.pem", f"socket.ssl_key={name}-key.pem",
                              "socket.ssl_ca=ca.pem", *more)
 
-    def load_certificates(self):
+    def load_certificates(self, advice):
         """In a plaintext group. A dry run succeeds once every node has handled the signal."""
+        self.assertIn("HUP", advice)
         for node in self.nodes.values():
             node.send_signal(signal.SIGHUP)
         self.wait(lambda: self.attempt("rotate", "--dry-run", "socket.ssl=yes", CONFIG,
@@ -169,7 +170,7 @@ class Status(Case):
         advice = self.advice_of("plaintext")
         self.tool("certs", "--ca", "--node", *self.names)
         self.name_certificates()
-        self.load_certificates()
+        self.load_certificates(advice)
         self.follow(advice, "hauberk rotate", CONFIG)
         self.wait_gone("plaintext")
 
@@ -202,7 +203,7 @@ class Status(Case):
             shutil.copy(self.folder / "ca-bundle.pem", self.folder / "trusted.pem")
             self.tool("rotate", "--ca", CONFIG)
 
-        begun = self.follow(self.advice_of("ca_certificate"), "hauberk certs rotate-ca", "begin")
+        begun = self.follow(self.advice_of("ca_certificate"), "hauberk certs rotate-ca")
         trust_bundle()
         switched = self.next_step(begun, "certs rotate-ca")
         self.next_step(switched, "certs renew")
@@ -258,11 +259,11 @@ class Doctor(Case):
     def test_plaintext_links_are_encrypted(self):
         self.configure(PAIR, encrypted=False)
         self.run_group()
-        self.follow(self.complaint("encryption")["change"], "hauberk certs", "--ca", "--node", *self.names)
+        self.follow(self.complaint("encryption")["change"], "hauberk certs", *self.names)
         self.name_certificates("socket.ssl=yes")
         advice = self.complaint("socket.ssl")["change"]
-        self.load_certificates()
-        self.follow(advice, "hauberk rotate", CONFIG, "--options=socket.ssl=no")
+        self.load_certificates(advice)
+        self.follow(advice, "hauberk rotate", CONFIG)
         self.wait_good("encryption", "socket.ssl")
 
     def test_the_policy_follows_the_options(self):
@@ -330,7 +331,7 @@ class Doctor(Case):
     def test_a_weak_certificate_is_replaced(self):
         self.configure(("db1",))
         self.issue(flags="-md sha1")
-        self.follow(self.complaint("strength")["change"], "hauberk certs", "renew", "db1")
+        self.follow(self.complaint("strength")["change"], "hauberk certs", "db1")
         self.wait_good("strength")
 
     def test_a_certificate_of_a_ca_is_replaced(self):
@@ -358,7 +359,7 @@ class Doctor(Case):
         self.configure(("db1",))
         self.issue("ca", days_left=3, flags="-selfsign", extension="basicConstraints=critical,CA:TRUE")
         advice = self.complaint("dates")["change"]
-        switched = self.next_step(self.follow(advice, "hauberk certs rotate-ca", "begin"), "certs rotate-ca")
+        switched = self.next_step(self.follow(advice, "hauberk certs rotate-ca"), "certs rotate-ca")
         self.next_step(switched, "certs renew")
         self.next_step(switched, "certs rotate-ca")
         self.wait_good("dates")
