@@ -205,7 +205,7 @@ void examination::examine_usage() {
   if (read_) {
     if (const std::string why = objection(read_->own.get(), read_->shared_pair, from_.rules); !why.empty())
       return add({grade::bad, "usage", "a node's certificate", why,
-                  "make a new one with `hauberk certs --node NAME`",
+                  "move its two files away, and make a new one with `hauberk certs --node NAME`",
                   "a node cannot use this certificate: " + why});
   }
   if (read_ && (X509_get_key_usage(read_->own.get()) & (KU_DIGITAL_SIGNATURE | KU_KEY_AGREEMENT)) == 0)
@@ -248,7 +248,7 @@ void examination::examine_strength() {
     return add(good("strength", own_.front().key + ", signed with " + own_.front().signature));
   add({grade::bad, "strength", "keys of 112 bits of security (RSA 2048, EC 224) and SHA-256 or better",
        base::join(weak, "; "),
-       "make a new one with `hauberk certs`; it needs at least RSA 2048 or EC 224, and SHA-256",
+       "make a new one with `hauberk certs renew`; it needs at least RSA 2048 or EC 224, and SHA-256",
        "a certificate's key or signature is too weak (" + base::join(weak, "; ") + ")"});
 }
 
@@ -268,7 +268,8 @@ void examination::examine_life() {
                                                : "CA certificate ") +
                                       one.is.subject,
                                   one.is, now_);
-    if (is_anchor && about.how != grade::good) about.change = "replace the CA with `hauberk certs rotate-ca`";
+    if (is_anchor && about.how != grade::good)
+      about.change = "replace the CA with `hauberk certs rotate-ca begin`";
     add(std::move(about));
     if (one.is.not_after < first->is.not_after) first = &one;
   }

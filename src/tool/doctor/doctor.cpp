@@ -230,11 +230,12 @@ void examine_here(const config& options, const own_policy& by, std::int64_t now,
   const config::values& values = options.inside();
   examine_policy(by, values.is_server ? values.state_dir : "node.state_dir", into);
   if (!by.common.is_encrypted) {
-    into.add(report::here, {grade::warning, "encryption", "socket.ssl=yes",
-                            "socket.ssl=no: everybody on the network path can read and change messages",
-                            "make certificates with `hauberk certs`, and set socket.ssl=yes",
-                            "the links are not encrypted (socket.ssl=no), so everybody on the network path "
-                            "can read and change messages"});
+    into.add(report::here,
+             {grade::warning, "encryption", "socket.ssl=yes",
+              "socket.ssl=no: everybody on the network path can read and change messages",
+              "make certificates with `hauberk certs --ca --node NAME...`, and set socket.ssl=yes",
+              "the links are not encrypted (socket.ssl=no), so everybody on the network path "
+              "can read and change messages"});
     return;
   }
   for (const finding& one : tls::examine(by.common.security, values.name, now)) into.add(report::here, one);

@@ -115,7 +115,8 @@ class comparing {
       return differs("socket.ssl", "no", "yes", "a group cannot go back to plaintext, so correct the options",
                      "the configuration has socket.ssl=no, but the running node encrypts its links");
     differs("socket.ssl", "yes", "no: its links are plaintext, and no other setting of TLS counts",
-            "give all members their files, then run `hauberk rotate socket.ssl=yes`",
+            "give each member its files and send it HUP, then run `hauberk rotate socket.ssl=yes --options "
+            "socket.ssl=no`",
             "the configuration asks for TLS, but the running node's links are not encrypted, so no setting "
             "of TLS is in force");
   }

@@ -398,7 +398,10 @@ class examination {
       add(encrypted > 0 ? severity::warning : severity::notice, "plaintext", "",
           encrypted > 0 ? "Only some links are encrypted" : "The links are not encrypted",
           "Anybody on the network can read the group's data, and pose as a member.",
-          "Give every member a certificate, and run `hauberk rotate socket.ssl=yes`.");
+          is_mariadb_ ? "Give every server a certificate, and follow 'Encryption' in mariadb.md. No server "
+                        "has to stop."
+                      : "Give every member a certificate, name its files in the options, and send it HUP. "
+                        "Then run `hauberk rotate socket.ssl=yes`.");
   }
 
   void check_admission() {
@@ -427,14 +430,16 @@ class examination {
     bool is_own_listed = false;
     for (const member_status& member : now_.members) {
       is_own_listed = is_own_listed || (own.node && own.node->fingerprint == member.report.fingerprint);
-      check_end(
-          "certificate", member.name, "The certificate of " + member.name, member.report.not_after,
-          "Without a valid one, the member loses all its links.",
-          "Run `hauberk certs renew`, copy the new files to the member, and run `hauberk rotate --leaves`.");
+      const bool ends_with_ca = now_.ca_ends != 0 && member.report.not_after >= now_.ca_ends;
+      check_end("certificate", member.name, "The certificate of " + member.name, member.report.not_after,
+                "Without a valid one, the member loses all its links.",
+                ends_with_ca ? "Replace the CA, since no renewed certificate can outlast it."
+                             : "Run `hauberk certs renew`, copy the new files to the member, and run "
+                               "`hauberk rotate --leaves`.");
     }
     check_end("ca_certificate", "", "The certificate of the CA", now_.ca_ends,
               "All certificates that it has signed end with it.",
-              "Replace the CA with `hauberk certs rotate-ca`.");
+              "Replace the CA with `hauberk certs rotate-ca begin`.");
     if (own.node && !is_own_listed)
       check_end("monitor_certificate", "node", "The monitor's certificate", own.node->not_after,
                 "The members then refuse the monitor.", renew);
