@@ -276,6 +276,7 @@ def farewell(cluster):
     """A frozen node misses more than the histories hold. It joins again with a snapshot and its index."""
     a = cluster.ready("a")
     too_old, outlived = cluster.begin("a", "PUT t too_old 1"), cluster.begin("c", "PUT t outlived 1")
+    snapshots = {name: cluster.snapshots(name) for name in NAMES}
     cluster.send_signal("c", signal.SIGSTOP)
     for i in range(2300):  # two generations of the index, and twice what a history file holds
         line = f"PUT bulk {i % 100} {os.urandom(2000).hex()}"
@@ -285,7 +286,7 @@ def farewell(cluster):
     a.expect("PUT t k early")
     cluster.send_signal("c", signal.SIGCONT)
     cluster.ready("c")
-    assert "table_store: joins again" in cluster.members.log("c") and cluster.snapshots("c") == 1
+    assert "table_store: joins again" in cluster.members.log("c") and cluster.snapshots("c") > snapshots["c"]
     too_old.expect("COMMIT", "CONFLICT")
     late.expect("COMMIT", "CONFLICT")
     harmless.expect("COMMIT")
@@ -293,6 +294,8 @@ def farewell(cluster):
     cluster.ready("c").expect("PUT t back 1")
     assert cluster.table("t") == {"k": "early", "harmless": "1", "back": "1"}
     assert len(cluster.table("bulk")) == 100
+    horizons = {cluster.query(name, "SELECT horizon FROM state")[0][0] for name in NAMES}
+    assert len(horizons) == 1 and horizons != {0}, f"the indexes begin at {horizons}"
     assert cluster.query("c", "SELECT count(*) FROM certified")[0][0] < 2000, "old keys are never deleted"
 
     # A replaced machine, while clients write.
@@ -304,7 +307,7 @@ def farewell(cluster):
         cluster.remove_database("b")
         cluster.start("b")
         writers.await_commits(*NAMES)
-        assert cluster.snapshots("b") == 1
+        assert cluster.snapshots("b") > snapshots["b"]
         writers.check()
     finally:
         writers.is_over = True
