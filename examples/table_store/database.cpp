@@ -149,12 +149,12 @@ void database::restore(std::istream& dump) {
     for (const auto& table : columns_by_table) run(connection_, "DELETE FROM " + table.first);
     for (std::string table; dump >> table;) {
       columns row(columns_by_table.at(table));
-      std::string marks;
+      std::string sql = "INSERT INTO " + table + " VALUES (";
       for (std::string& column : row) {
         dump >> std::quoted(column);
-        marks += marks.empty() ? "?" : ", ?";
+        sql += &column == &row.back() ? "?)" : "?, ";
       }
-      run(connection_, "INSERT INTO " + table + " VALUES (" + marks + ")", row);
+      run(connection_, sql, row);
     }
   });
 }
