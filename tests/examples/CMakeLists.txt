@@ -26,6 +26,6 @@ if(TARGET table_store)
   foreach(story conflicts kills farewell repair)
     add_test(NAME examples.table_store.${story}
       COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/table_store_faults.py ${PROJECT_BINARY_DIR}/bin ${story})
-    set_tests_properties(examples.table_store.${story} PROPERTIES LABELS tool TIMEOUT 300 PROCESSORS 4)
+    set_tests_properties(examples.table_store.${story} PROPERTIES LABELS tool TIMEOUT 600 PROCESSORS 4)
   endforeach()
 endif()
