@@ -132,7 +132,7 @@ TEST_F(GroupDefaults, AFormerMemberRejoinsWhateverThePolicyHasDone) {
 
   stop("db3");
   restart("db3", "socket.ssl_compression=zstd");
-  EXPECT_TRUE(has_said("policy differs: socket.ssl_compression is zstd"));
+  EXPECT_TRUE(has_said("policy differs: socket.ssl_compression is lz4 at db1 and zstd at db3"));
   EXPECT_FALSE(at("db3")->wait_primary(2s)) << "an option that was edited still counts";
 }
 
