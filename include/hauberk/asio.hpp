@@ -133,18 +133,21 @@ inline error cancelled() {
           "cancelled: what was asked for may still come"};
 }
 
-/// For calls of the library that take a function for the result: `begin(answer)` makes the call, and the
-/// library calls `answer` once.
-template <typename Value, typename Token, typename Begin>
-auto ask(const any_io_executor& on, Token& token, Begin begin) {
+/// For calls of the library that take a function for the result: `begin(object, answer)` makes the call.
+/// Unless that returns an error, the library calls `answer` once.
+template <typename Value, typename Object, typename Token, typename Begin>
+auto ask(const any_io_executor& on, const std::shared_ptr<Object>& object, Token& token, Begin begin) {
   const auto got = std::make_shared<std::optional<Value>>();
   return wait<void(Value), false>(
       on, token,
-      [got, begin = std::move(begin)](auto ring) {
-        begin([got, ring](Value what) {
+      [got, weak = std::weak_ptr(object), begin = std::move(begin)](auto ring) {
+        const auto answer = [got, ring](Value what) {
           got->emplace(std::move(what));
           ring();
-        });
+        };
+        const auto here = weak.lock();
+        if (!here) return answer(gone());
+        if (const auto begun = begin(*here, answer); !begun) answer(begun.error());
       },
       [got](bool is_cancelled) -> std::optional<std::tuple<Value>> {
         if (is_cancelled) return Value(cancelled());
@@ -296,11 +299,8 @@ class async_group {
   /// such as window_full. Handler: void(result<outcome>)
   template <typename Token>
   auto async_broadcast(std::span<const std::byte> payload, Token&& token) {
-    return asio_detail::ask<result<outcome>>(on_, token, [weak = std::weak_ptr(seat_), payload](auto answer) {
-      const auto here = weak.lock();
-      if (!here) return answer(asio_detail::gone());
-      if (const auto ticket = here->broadcast(payload, answer); !ticket) answer(ticket.error());
-    });
+    return asio_detail::ask<result<outcome>>(
+        on_, seat_, token, [payload](group& here, auto answer) { return here.broadcast(payload, answer); });
   }
 
   /// Waits until a broadcast of `bytes` fits the send window. Handler: void(result<void>)
@@ -322,9 +322,9 @@ class async_group {
   /// Handler: void(result<position_t>)
   template <typename Token>
   auto async_fence(Token&& token) {
-    return asio_detail::ask<result<position_t>>(on_, token, [weak = std::weak_ptr(seat_)](auto answer) {
-      const auto here = weak.lock();
-      here ? here->fence(answer) : answer(asio_detail::gone());
+    return asio_detail::ask<result<position_t>>(on_, seat_, token, [](group& here, auto answer) {
+      here.fence(answer);
+      return result<void>();
     });
   }
 
@@ -332,9 +332,9 @@ class async_group {
   /// Handler: void(result<void>)
   template <typename Token>
   auto async_leave(std::chrono::milliseconds timeout, Token&& token) {
-    return asio_detail::ask<result<void>>(on_, token, [weak = std::weak_ptr(seat_), timeout](auto answer) {
-      const auto here = weak.lock();
-      here ? here->leave(timeout, answer) : answer(asio_detail::gone());
+    return asio_detail::ask<result<void>>(on_, seat_, token, [timeout](group& here, auto answer) {
+      here.leave(timeout, answer);
+      return result<void>();
     });
   }
 
@@ -344,14 +344,13 @@ class async_group {
   auto async_open_stream(std::string_view member, std::string_view purpose, std::chrono::milliseconds timeout,
                          Token&& token) {
     return asio_detail::ask<result<async_stream>>(
-        on_, token,
-        [weak = std::weak_ptr(seat_), on = on_, member = std::string(member), purpose = std::string(purpose),
-         timeout](auto answer) {
-          const auto here = weak.lock();
-          if (!here) return answer(asio_detail::gone());
-          here->open_stream(member, purpose, timeout, [answer, on](result<stream> made) {
+        on_, seat_, token,
+        [on = on_, member = std::string(member), purpose = std::string(purpose), timeout](group& here,
+                                                                                          auto answer) {
+          here.open_stream(member, purpose, timeout, [answer, on](result<stream> made) {
             answer(made ? result<async_stream>(async_stream(on, std::move(*made))) : made.error());
           });
+          return result<void>();
         });
   }
 
@@ -399,14 +398,14 @@ class async_service {
   /// Like `service::wait`: for the start, for room, or for the end. Handler: void(result<void>)
   template <typename Token>
   auto async_wait(service::until what, milliseconds timeout, Token&& token) {
-    return ask<result<void>>(token, [what, timeout](service& here, auto answer) {
+    return asio_detail::ask<result<void>>(on_, member_, token, [what, timeout](service& here, auto answer) {
       return here.wait_async(what, answer, timeout);
     });
   }
   /// Like `service::stop`. Handler: void(result<void>)
   template <typename Token>
   auto async_stop(milliseconds timeout, Token&& token) {
-    return ask<result<void>>(token, [timeout](service& here, auto answer) {
+    return asio_detail::ask<result<void>>(on_, member_, token, [timeout](service& here, auto answer) {
       const result<void> begun = here.begin_stopping(timeout);
       return begun ? here.wait_async(service::until::ended, answer) : begun;
     });
@@ -415,18 +414,18 @@ class async_service {
   /// Like `service::submit`. A cancelled command may still take effect. Handler: void(result<std::string>)
   template <typename Token>
   auto async_submit(std::string_view command, milliseconds timeout, Token&& token) {
-    return ask<result<std::string>>(token,
-                                    [command = std::string(command), timeout](service& here, auto answer) {
-                                      return here.submit_async(command, answer, timeout);
-                                    });
+    auto begin = [command = std::string(command), timeout](service& here, auto answer) {
+      return here.submit_async(command, answer, timeout);
+    };
+    return asio_detail::ask<result<std::string>>(on_, member_, token, std::move(begin));
   }
   /// The same with an id.
   template <typename Token>
   auto async_submit(const command_id& id, std::string_view command, milliseconds timeout, Token&& token) {
-    return ask<result<std::string>>(
-        token, [id, command = std::string(command), timeout](service& here, auto answer) {
-          return here.submit_async(id, command, answer, timeout);
-        });
+    auto begin = [id, command = std::string(command), timeout](service& here, auto answer) {
+      return here.submit_async(id, command, answer, timeout);
+    };
+    return asio_detail::ask<result<std::string>>(on_, member_, token, std::move(begin));
   }
   /// The same without a time limit.
   template <typename Token>
@@ -441,8 +440,9 @@ class async_service {
   /// Like `service::open_session`. Handler: void(result<std::uint64_t>)
   template <typename Token>
   auto async_open_session(milliseconds timeout, Token&& token) {
-    return ask<result<std::uint64_t>>(
-        token, [timeout](service& here, auto answer) { return here.open_session_async(answer, timeout); });
+    return asio_detail::ask<result<std::uint64_t>>(
+        on_, member_, token,
+        [timeout](service& here, auto answer) { return here.open_session_async(answer, timeout); });
   }
 
   /// Like the next call, with 10 seconds.
@@ -491,17 +491,6 @@ class async_service {
     std::function<void()> look;
     result<void> end;
   };
-
-  template <typename Value, typename Token, typename Begin>
-  auto ask(Token& token, Begin begin) {
-    return asio_detail::ask<Value>(on_, token,
-                                   [weak = std::weak_ptr(member_), begin = std::move(begin)](auto answer) {
-                                     const auto here = weak.lock();
-                                     if (!here) return answer(asio_detail::gone());
-                                     if (const auto begun = begin(*here, answer); !begun)
-                                       answer(begun.error());
-                                   });
-  }
 
   executor_type on_;
   std::shared_ptr<service> member_;

@@ -1,4 +1,5 @@
-// Includes all headers of the C++ library, but for `asio.hpp` and `service.hpp`.
+// Includes all headers of the C++ library, but for `asio.hpp`, `service.hpp`, `certification.hpp` and
+// `gate.hpp`.
 #pragma once
 
 #include "hauberk/config.hpp"   // IWYU pragma: export
