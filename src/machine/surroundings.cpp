@@ -18,7 +18,8 @@ thread_local const surroundings::inside* innermost = nullptr;
 
 // In the form of the group's own lines.
 void print_line(log_level level, const std::string& text) {
-  constexpr std::array names{"error", "warning", "info", "debug"};
+  if (level == log_level::debug) return;
+  constexpr std::array names{"error", "warning", "info"};
   std::timespec now{};
   std::timespec_get(&now, TIME_UTC);
   std::tm local{};

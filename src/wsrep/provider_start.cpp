@@ -47,8 +47,11 @@ bool is_binary_log_ahead(const server_exports& names, position_t tables) {
 
 void report(const server& host, const data_verdict& verdict) {
   using cause = data_verdict::cause;
+  // Removing grastate.dat is how an operator asks for an SST.
+  const log_level unless_foreign =
+      verdict.because == cause::grastate_missing ? log_level::info : log_level::warning;
   if (verdict.is == data_verdict::kind::unverified)
-    host.log(verdict.because == cause::foreign_commits ? log_level::error : log_level::warning,
+    host.log(verdict.because == cause::foreign_commits ? log_level::error : unless_foreign,
              "the tables of this server are unverified: " + verdict.reason() +
                  ". Unless an operator chooses them, an SST replaces them");
   else if (verdict.because == cause::binary_log_ahead)

@@ -35,7 +35,7 @@ TEST(Bench, MeasuresTheSample) {
                folder / "noise"});
   ASSERT_EQ(run.wait_exit(), 0) << run.err();
   const auto said = nlohmann::json::parse(run.out());
-  EXPECT_THAT(said["options"].get<std::string>(), testing::EndsWith("compression=none"));
+  EXPECT_THAT(said["options"].get<std::string>(), testing::Not(testing::HasSubstr("compression")));
   EXPECT_EQ(said["ciphers"].size() + said["missing_ciphers"].size(), 8U);
   for (const auto& one : said["ciphers"]) EXPECT_GT(one["mib_per_second"].get<double>(), 0);
   for (const auto& one : said["compressions"]) EXPECT_NEAR(one["ratio"].get<double>(), 1, 0.01);

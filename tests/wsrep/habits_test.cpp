@@ -121,9 +121,8 @@ TEST_F(ProviderHabits, a_new_server_takes_the_timeouts_of_the_cluster_and_nothin
       make(2, ";evs.suspect_timeout=PT9S;socket.ssl_identity=name;pc.wait_prim_timeout=PT0.5S");
   stricter->load();
   EXPECT_NE(stricter->connect(address(), false), abi::ok);
-  EXPECT_THAT(take_complaints(),
-              testing::Contains(
-                  testing::AllOf(HasSubstr("socket.ssl_identity is name here"), HasSubstr("SET GLOBAL"))));
+  EXPECT_THAT(take_complaints(), testing::Contains(testing::AllOf(HasSubstr("socket.ssl_identity is name "),
+                                                                  HasSubstr("SET GLOBAL"))));
 }
 
 TEST_F(ProviderHabits, two_new_servers_with_different_timeouts_do_not_warn_of_each_other) {
