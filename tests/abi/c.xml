@@ -62,6 +62,9 @@
   <elf-symbol name='constant_HAUBERK_TEXT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_TIMED_OUT' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_UNKNOWN' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_UNTIL_ENDED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_UNTIL_STARTED' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='constant_HAUBERK_UNTIL_WRITABLE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_FINISH' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_READ' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='constant_HAUBERK_WAIT_WRITE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -108,11 +111,13 @@
   <elf-symbol name='hauberk_isolate_in_HAUBERK_1_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_join_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_known_option_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_leave_async_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_leave_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_load_options_in_HAUBERK_1_3' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_noted_generation_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_open_stream_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_open_stream_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_prepare_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_read_history_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_read_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_receive_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -123,22 +128,34 @@
   <elf-symbol name='hauberk_save_left_out_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_save_left_out_range_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_saved_in_HAUBERK_1_7' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_allow_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_back_up_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_begin_stopping_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_close_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_evict_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_get_position_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_get_prometheus_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_get_time_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_get_view_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_launch_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_open_session_async_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_open_session_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_read_async_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_read_async_within_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_read_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_read_with_in_HAUBERK_1_9' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_report_problem_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_report_task_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_set_options_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_start_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_stop_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_submit_async_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_submit_async_within_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_submit_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_transfer_leadership_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_wait_async_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_service_wait_in_HAUBERK_1_8' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='hauberk_service_wait_until_in_HAUBERK_1_11' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_desynced_in_HAUBERK_1_5' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_option_in_HAUBERK_1' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='hauberk_set_options_in_HAUBERK_1_4' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -394,7 +411,7 @@
     <var-decl name='sum_ns' type-id='9c313c2d' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_host' size-in-bits='1600' is-struct='yes' visibility='default' id='704a8ec2'>
+  <class-decl name='hauberk_host' size-in-bits='1664' is-struct='yes' visibility='default' id='704a8ec2'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
    </data-member>
@@ -466,6 +483,9 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='1536'>
     <var-decl name='generation' type-id='caa804f2' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='1600'>
+    <var-decl name='activity' type-id='25acb000' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_link' size-in-bits='640' is-struct='yes' visibility='default' id='1a1cf580'>
@@ -880,7 +900,7 @@
     <var-decl name='is_local' type-id='3ff5601b' visibility='default' />
    </data-member>
   </class-decl>
-  <class-decl name='hauberk_state_machine' size-in-bits='960' is-struct='yes' visibility='default' id='e92c5037'>
+  <class-decl name='hauberk_state_machine' size-in-bits='1024' is-struct='yes' visibility='default' id='e92c5037'>
    <data-member access='public' layout-offset-in-bits='0'>
     <var-decl name='struct_size' type-id='b59d7dce' visibility='default' />
    </data-member>
@@ -925,6 +945,9 @@
    </data-member>
    <data-member access='public' layout-offset-in-bits='896'>
     <var-decl name='records' type-id='408b7fd1' visibility='default' />
+   </data-member>
+   <data-member access='public' layout-offset-in-bits='960'>
+    <var-decl name='syncs_beside_commands' type-id='9da381c4' visibility='default' />
    </data-member>
   </class-decl>
   <class-decl name='hauberk_view' size-in-bits='1280' is-struct='yes' visibility='default' id='6ec23061'>
@@ -1166,6 +1189,7 @@
   <pointer-type-def type-id='559fb052' size-in-bits='64' id='c006e7bf' />
   <pointer-type-def type-id='5c938b2e' size-in-bits='64' id='ef2631e0' />
   <pointer-type-def type-id='3e97bc93' size-in-bits='64' id='53ed6ec7' />
+  <pointer-type-def type-id='36e2ed42' size-in-bits='64' id='de52afa4' />
   <pointer-type-def type-id='b54c29ca' size-in-bits='64' id='2d366e44' />
   <pointer-type-def type-id='ec5d255c' size-in-bits='64' id='3d8df656' />
   <pointer-type-def type-id='b9dda1fc' size-in-bits='64' id='5398921e' />
@@ -1193,6 +1217,7 @@
   <pointer-type-def type-id='18254ef9' size-in-bits='64' id='7b4215e5' />
   <pointer-type-def type-id='bf2e9264' size-in-bits='64' id='a293bef0' />
   <pointer-type-def type-id='20340682' size-in-bits='64' id='e99804e4' />
+  <pointer-type-def type-id='080e1456' size-in-bits='64' id='b0031088' />
   <pointer-type-def type-id='72888d7d' size-in-bits='64' id='9ec03431' />
   <pointer-type-def type-id='0e54d0b7' size-in-bits='64' id='d178337b' />
   <pointer-type-def type-id='ec59c24a' size-in-bits='64' id='8609aaec' />
@@ -1209,15 +1234,23 @@
   <pointer-type-def type-id='3b3695f3' size-in-bits='64' id='52f940ef' />
   <pointer-type-def type-id='3dc76f1f' size-in-bits='64' id='e9d73b83' />
   <pointer-type-def type-id='d3a34fef' size-in-bits='64' id='80765123' />
+  <pointer-type-def type-id='5a3b3541' size-in-bits='64' id='f2ffa2e5' />
+  <pointer-type-def type-id='8937d3df' size-in-bits='64' id='fba42ecb' />
   <pointer-type-def type-id='8336d6d6' size-in-bits='64' id='25d76ee0' />
+  <pointer-type-def type-id='8336d6d7' size-in-bits='64' id='25d76ee1' />
   <pointer-type-def type-id='13f79f75' size-in-bits='64' id='816fb941' />
   <pointer-type-def type-id='dad68f11' size-in-bits='64' id='e047479d' />
+  <pointer-type-def type-id='e4e0079e' size-in-bits='64' id='4f067240' />
   <pointer-type-def type-id='e54d45b3' size-in-bits='64' id='f803e0ef' />
   <pointer-type-def type-id='d2d165b8' size-in-bits='64' id='98a1fb52' />
   <pointer-type-def type-id='10fb7353' size-in-bits='64' id='58e7ee0f' />
   <pointer-type-def type-id='72aa36e4' size-in-bits='64' id='30077d7e' />
+  <pointer-type-def type-id='2e13d426' size-in-bits='64' id='40b79a18' />
+  <pointer-type-def type-id='58fbb0a7' size-in-bits='64' id='55d7d40b' />
   <pointer-type-def type-id='7bfcc5af' size-in-bits='64' id='3e3c7623' />
   <pointer-type-def type-id='d886cc96' size-in-bits='64' id='972e4cf0' />
+  <pointer-type-def type-id='f132745c' size-in-bits='64' id='de238f4e' />
+  <pointer-type-def type-id='176e0ef7' size-in-bits='64' id='1483172b' />
   <pointer-type-def type-id='e27ad032' size-in-bits='64' id='e6afa21c' />
   <pointer-type-def type-id='0e718dfc' size-in-bits='64' id='8c672a3e' />
   <pointer-type-def type-id='5e2aafe3' size-in-bits='64' id='ac6725ff' />
@@ -1251,6 +1284,7 @@
   <pointer-type-def type-id='149c6638' size-in-bits='64' id='8a121f49' />
   <pointer-type-def type-id='9c313c2d' size-in-bits='64' id='5d6479ae' />
   <pointer-type-def type-id='c5c76c9c' size-in-bits='64' id='b7f9d8e6' />
+  <pointer-type-def type-id='39ec05a6' size-in-bits='64' id='25acb000' />
   <pointer-type-def type-id='cbfeef0d' size-in-bits='64' id='435497f9' />
   <pointer-type-def type-id='f260babc' size-in-bits='64' id='d5daf2fe' />
   <pointer-type-def type-id='eb6ee11e' size-in-bits='64' id='56c90630' />
@@ -1651,6 +1685,18 @@
    <parameter type-id='2df02d06' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='constant_HAUBERK_UNTIL_STARTED' mangled-name='constant_HAUBERK_UNTIL_STARTED' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_UNTIL_STARTED'>
+   <parameter type-id='bdb9bc37' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_UNTIL_WRITABLE' mangled-name='constant_HAUBERK_UNTIL_WRITABLE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_UNTIL_WRITABLE'>
+   <parameter type-id='204c7920' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='constant_HAUBERK_UNTIL_ENDED' mangled-name='constant_HAUBERK_UNTIL_ENDED' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='constant_HAUBERK_UNTIL_ENDED'>
+   <parameter type-id='69955b75' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_abi_in_HAUBERK_1' mangled-name='hauberk_abi_in_HAUBERK_1' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_abi_in_HAUBERK_1'>
    <parameter type-id='0838a534' />
    <return type-id='48b5725f' />
@@ -1819,6 +1865,10 @@
    <parameter type-id='a293bef0' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_leave_async_in_HAUBERK_1_11' mangled-name='hauberk_leave_async_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_leave_async_in_HAUBERK_1_11'>
+   <parameter type-id='b0031088' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_load_options_in_HAUBERK_1_3' mangled-name='hauberk_load_options_in_HAUBERK_1_3' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_load_options_in_HAUBERK_1_3'>
    <parameter type-id='ef2631e0' />
    <return type-id='48b5725f' />
@@ -1833,6 +1883,10 @@
   </function-decl>
   <function-decl name='hauberk_open_stream_async_in_HAUBERK_1_8' mangled-name='hauberk_open_stream_async_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_open_stream_async_in_HAUBERK_1_8'>
    <parameter type-id='7b10462b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_prepare_in_HAUBERK_1_11' mangled-name='hauberk_prepare_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_prepare_in_HAUBERK_1_11'>
+   <parameter type-id='de52afa4' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_read_in_HAUBERK_1_8' mangled-name='hauberk_read_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_read_in_HAUBERK_1_8'>
@@ -1875,12 +1929,24 @@
    <parameter type-id='8609aaec' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_allow_in_HAUBERK_1_11' mangled-name='hauberk_service_allow_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_allow_in_HAUBERK_1_11'>
+   <parameter type-id='25d76ee1' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_service_back_up_in_HAUBERK_1_9' mangled-name='hauberk_service_back_up_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_back_up_in_HAUBERK_1_9'>
    <parameter type-id='816fb941' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_begin_stopping_in_HAUBERK_1_11' mangled-name='hauberk_service_begin_stopping_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_begin_stopping_in_HAUBERK_1_11'>
+   <parameter type-id='3e3c7623' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_service_close_in_HAUBERK_1_8' mangled-name='hauberk_service_close_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_close_in_HAUBERK_1_8'>
    <parameter type-id='e9d73b83' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_evict_in_HAUBERK_1_11' mangled-name='hauberk_service_evict_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_evict_in_HAUBERK_1_11'>
+   <parameter type-id='f2ffa2e5' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_service_get_position_in_HAUBERK_1_9' mangled-name='hauberk_service_get_position_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_get_position_in_HAUBERK_1_9'>
@@ -1899,8 +1965,16 @@
    <parameter type-id='58e7ee0f' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_launch_in_HAUBERK_1_11' mangled-name='hauberk_service_launch_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_launch_in_HAUBERK_1_11'>
+   <parameter type-id='3d8df656' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_service_open_session_in_HAUBERK_1_8' mangled-name='hauberk_service_open_session_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_open_session_in_HAUBERK_1_8'>
    <parameter type-id='972e4cf0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_open_session_async_in_HAUBERK_1_11' mangled-name='hauberk_service_open_session_async_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_open_session_async_in_HAUBERK_1_11'>
+   <parameter type-id='de238f4e' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_service_read_in_HAUBERK_1_8' mangled-name='hauberk_service_read_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_in_HAUBERK_1_8'>
@@ -1911,12 +1985,24 @@
    <parameter type-id='e6afa21c' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_read_async_within_in_HAUBERK_1_11' mangled-name='hauberk_service_read_async_within_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_async_within_in_HAUBERK_1_11'>
+   <parameter type-id='1483172b' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_service_read_with_in_HAUBERK_1_9' mangled-name='hauberk_service_read_with_in_HAUBERK_1_9' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_read_with_in_HAUBERK_1_9'>
    <parameter type-id='98a1fb52' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='hauberk_service_set_options_in_HAUBERK_1_8' mangled-name='hauberk_service_set_options_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_set_options_in_HAUBERK_1_8'>
+  <function-decl name='hauberk_service_report_problem_in_HAUBERK_1_11' mangled-name='hauberk_service_report_problem_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_report_problem_in_HAUBERK_1_11'>
+   <parameter type-id='fba42ecb' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_report_task_in_HAUBERK_1_11' mangled-name='hauberk_service_report_task_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_report_task_in_HAUBERK_1_11'>
    <parameter type-id='25d76ee0' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_set_options_in_HAUBERK_1_8' mangled-name='hauberk_service_set_options_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_set_options_in_HAUBERK_1_8'>
+   <parameter type-id='25d76ee1' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_service_start_in_HAUBERK_1_8' mangled-name='hauberk_service_start_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_start_in_HAUBERK_1_8'>
@@ -1935,8 +2021,24 @@
    <parameter type-id='f803e0ef' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='hauberk_service_submit_async_within_in_HAUBERK_1_11' mangled-name='hauberk_service_submit_async_within_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_submit_async_within_in_HAUBERK_1_11'>
+   <parameter type-id='4f067240' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_transfer_leadership_in_HAUBERK_1_11' mangled-name='hauberk_service_transfer_leadership_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_transfer_leadership_in_HAUBERK_1_11'>
+   <parameter type-id='25d76ee1' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='hauberk_service_wait_in_HAUBERK_1_8' mangled-name='hauberk_service_wait_in_HAUBERK_1_8' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_wait_in_HAUBERK_1_8'>
    <parameter type-id='30077d7e' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_wait_async_in_HAUBERK_1_11' mangled-name='hauberk_service_wait_async_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_wait_async_in_HAUBERK_1_11'>
+   <parameter type-id='55d7d40b' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='hauberk_service_wait_until_in_HAUBERK_1_11' mangled-name='hauberk_service_wait_until_in_HAUBERK_1_11' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_service_wait_until_in_HAUBERK_1_11'>
+   <parameter type-id='40b79a18' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='hauberk_set_desynced_in_HAUBERK_1_5' mangled-name='hauberk_set_desynced_in_HAUBERK_1_5' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='hauberk_set_desynced_in_HAUBERK_1_5'>
@@ -2039,6 +2141,14 @@
    <parameter type-id='80f4b756' />
    <parameter type-id='80f4b756' />
    <parameter type-id='7d3cd834' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='36e2ed42'>
+   <parameter type-id='80f4b756' />
+   <parameter type-id='7d9ef387' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='eaa32e2f' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -2233,6 +2343,14 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='080e1456'>
+   <parameter type-id='1c954643' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='d5daf2fe' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='bd2aa516'>
    <parameter type-id='1c954643' />
    <parameter type-id='8a121f49' />
@@ -2346,7 +2464,28 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='5a3b3541'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='8937d3df'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='8336d6d6'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='80f4b756' />
+   <parameter type-id='95e97e5e' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='8336d6d7'>
    <parameter type-id='700135b3' />
    <parameter type-id='80f4b756' />
    <parameter type-id='9da381c4' />
@@ -2368,6 +2507,17 @@
    <parameter type-id='b59d7dce' />
    <parameter type-id='9da381c4' />
    <parameter type-id='f62b4cc8' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='e4e0079e'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='f6f32ff8' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='b59d7dce' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='435497f9' />
+   <parameter type-id='eaa32e2f' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -2407,10 +2557,43 @@
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
+  <function-type size-in-bits='64' id='2e13d426'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='95e97e5e' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='58fbb0a7'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='95e97e5e' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='d5daf2fe' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
   <function-type size-in-bits='64' id='d886cc96'>
    <parameter type-id='700135b3' />
    <parameter type-id='9da381c4' />
    <parameter type-id='5d6479ae' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='f132745c'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='dd8842d8' />
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='9cd6931c' />
+   <return type-id='95e97e5e' />
+  </function-type>
+  <function-type size-in-bits='64' id='176e0ef7'>
+   <parameter type-id='700135b3' />
+   <parameter type-id='b7f9d8e6' />
+   <parameter type-id='9da381c4' />
+   <parameter type-id='d5daf2fe' />
+   <parameter type-id='eaa32e2f' />
    <parameter type-id='9cd6931c' />
    <return type-id='95e97e5e' />
   </function-type>
@@ -2586,6 +2769,12 @@
   </function-type>
   <function-type size-in-bits='64' id='c5c76c9c'>
    <parameter type-id='eaa32e2f' />
+   <return type-id='48b5725f' />
+  </function-type>
+  <function-type size-in-bits='64' id='39ec05a6'>
+   <parameter type-id='eaa32e2f' />
+   <parameter type-id='26a90f95' />
+   <parameter type-id='b59d7dce' />
    <return type-id='48b5725f' />
   </function-type>
   <function-type size-in-bits='64' id='cbfeef0d'>

@@ -36,9 +36,11 @@
   <elf-symbol name='symbol_ZN7hauberk5group5fenceENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5fenceESt8functionIFvNS_6resultImEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultIvEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group5savedEm' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group6reloadENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group7isolateEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk5group7prepareERKNS_6configENS_4hostERKSt8functionIFvvEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group7receiveEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk5group9broadcastESt4spanIKS1_IKSt4byteLm18446744073709551615EELm18446744073709551615EE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -69,16 +71,26 @@
   <elf-symbol name='symbol_ZN7hauberk6streamD1Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6streamD2Ev' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk6streamaSEOS0_' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
-  <elf-symbol name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service10wait_asyncENS0_5untilESt8functionIFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service11report_taskESt17basic_string_viewIcSt11char_traitsIcEEb' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service11set_optionsESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service12open_sessionENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
-  <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
-  <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service14begin_stoppingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service14report_problemESt17basic_string_viewIcSt11char_traitsIcEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service18open_session_asyncESt8functionIFvNS_6resultImEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4readERKSt8functionIFvvEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4stopENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4timeEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service4waitENS0_5untilENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service4waitEv' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='symbol_ZN7hauberk7service6launchERKNS_6configERNS_13state_machineENS_4hostE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service6submitB5cxx11ERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service6submitB5cxx11ESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='symbol_ZN7hauberk7service7back_upERKNSt7__cxx1112basic_stringIcSt11char_traitsIcESaIcEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -150,6 +162,7 @@
   <elf-symbol name='type_recovered_position' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_refusals' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_service' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
+  <elf-symbol name='type_service_until' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_state_machine' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_state_request' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
   <elf-symbol name='type_state_verdict' type='func-type' binding='global-binding' visibility='default-visibility' is-defined='yes' />
@@ -193,6 +206,7 @@
   <pointer-type-def type-id='dc3a1004' size-in-bits='64' id='a5c294ce' />
   <pointer-type-def type-id='4ab8f77c' size-in-bits='64' id='98894bbe' />
   <pointer-type-def type-id='54e904a7' size-in-bits='64' id='479e4afb' />
+  <pointer-type-def type-id='a3e3fa85' size-in-bits='64' id='b760da41' />
   <pointer-type-def type-id='6c46a702' size-in-bits='64' id='813e7874' />
   <pointer-type-def type-id='a63d729f' size-in-bits='64' id='3dda1a5b' />
   <pointer-type-def type-id='6efc7bd4' size-in-bits='64' id='c626191e' />
@@ -216,6 +230,8 @@
   <pointer-type-def type-id='9f32bf8a' size-in-bits='64' id='3ce3a8e0' />
   <qualified-type-def type-id='3ddc1bd3' const='yes' id='5db41d44' />
   <reference-type-def kind='lvalue' type-id='5db41d44' size-in-bits='64' id='e48a4146' />
+  <qualified-type-def type-id='deecce6a' const='yes' id='a1eabf45' />
+  <pointer-type-def type-id='a1eabf45' size-in-bits='64' id='538b5bbd' />
   <qualified-type-def type-id='610f955f' const='yes' id='4c04298a' />
   <reference-type-def kind='lvalue' type-id='4c04298a' size-in-bits='64' id='568d99c4' />
   <qualified-type-def type-id='1b367ad6' const='yes' id='902c15cf' />
@@ -255,6 +271,7 @@
   <qualified-type-def type-id='8e09d4d2' const='yes' id='3cb6da4f' />
   <reference-type-def kind='lvalue' type-id='3cb6da4f' size-in-bits='64' id='fcd9d34b' />
   <pointer-type-def type-id='3cb6da4f' size-in-bits='64' id='f8d9ccff' />
+  <qualified-type-def type-id='16508c11' const='yes' id='366fe181' />
   <qualified-type-def type-id='67c88986' const='yes' id='2df33173' />
   <pointer-type-def type-id='2df33173' size-in-bits='64' id='aed6af1b' />
   <qualified-type-def type-id='e685bccf' const='yes' id='96e9f904' />
@@ -370,6 +387,7 @@
   <pointer-type-def type-id='7dbc7d40' size-in-bits='64' id='3f47ce4a' />
   <reference-type-def kind='rvalue' type-id='8e09d4d2' size-in-bits='64' id='cb8c06f6' />
   <pointer-type-def type-id='8e09d4d2' size-in-bits='64' id='8f897bf0' />
+  <pointer-type-def type-id='8f01b7fd' size-in-bits='64' id='38163b5c' />
   <reference-type-def kind='lvalue' type-id='67c88986' size-in-bits='64' id='7716c3d8' />
   <pointer-type-def type-id='67c88986' size-in-bits='64' id='7316bd8c' />
   <pointer-type-def type-id='e9bf74ca' size-in-bits='64' id='34830ac8' />
@@ -578,6 +596,10 @@
    <parameter type-id='8f897bf0' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='type_service_until' mangled-name='type_service_until' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_service_until'>
+   <parameter type-id='38163b5c' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='type_stream' mangled-name='type_stream' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='type_stream'>
    <parameter type-id='dea6f7f7' />
    <return type-id='48b5725f' />
@@ -746,6 +768,10 @@
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultIvEEEE' mangled-name='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultIvEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5leaveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEESt8functionIFvNS_6resultIvEEEE'>
+   <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk5group5savedEm' mangled-name='symbol_ZN7hauberk5group5savedEm' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group5savedEm'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
@@ -756,6 +782,10 @@
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group7isolateEv' mangled-name='symbol_ZN7hauberk5group7isolateEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7isolateEv'>
    <parameter type-id='03347643' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk5group7prepareERKNS_6configENS_4hostERKSt8functionIFvvEE' mangled-name='symbol_ZN7hauberk5group7prepareERKNS_6configENS_4hostERKSt8functionIFvvEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7prepareERKNS_6configENS_4hostERKSt8functionIFvvEE'>
+   <parameter type-id='b760da41' />
    <return type-id='48b5725f' />
   </function-decl>
   <function-decl name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk5group7receiveENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
@@ -866,7 +896,15 @@
    <parameter type-id='a204f4df' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE' mangled-name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEE'>
+  <function-decl name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service10read_asyncESt8functionIFvvEES1_IFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service10wait_asyncENS0_5untilESt8functionIFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service10wait_asyncENS0_5untilESt8functionIFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service10wait_asyncENS0_5untilESt8functionIFvNS_6resultIvEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service11report_taskESt17basic_string_viewIcSt11char_traitsIcEEb' mangled-name='symbol_ZN7hauberk7service11report_taskESt17basic_string_viewIcSt11char_traitsIcEEb' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service11report_taskESt17basic_string_viewIcSt11char_traitsIcEEb'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -878,11 +916,27 @@
    <parameter type-id='98894bbe' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' mangled-name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEE'>
+  <function-decl name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12submit_asyncERKNS_10command_idESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS6_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
-  <function-decl name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' mangled-name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEE'>
+  <function-decl name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service12submit_asyncESt17basic_string_viewIcSt11char_traitsIcEESt8functionIFvNS_6resultINSt7__cxx1112basic_stringIcS3_SaIcEEEEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service14begin_stoppingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service14begin_stoppingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service14begin_stoppingENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service14report_problemESt17basic_string_viewIcSt11char_traitsIcEE' mangled-name='symbol_ZN7hauberk7service14report_problemESt17basic_string_viewIcSt11char_traitsIcEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service14report_problemESt17basic_string_viewIcSt11char_traitsIcEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service18open_session_asyncESt8functionIFvNS_6resultImEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service18open_session_asyncESt8functionIFvNS_6resultImEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service18open_session_asyncESt8functionIFvNS_6resultImEEEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service19transfer_leadershipESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -898,11 +952,27 @@
    <parameter type-id='7b4db978' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service4waitENS0_5untilENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service4waitENS0_5untilENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4waitENS0_5untilENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk7service4waitEv' mangled-name='symbol_ZN7hauberk7service4waitEv' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service4waitEv'>
    <parameter type-id='813e7874' />
    <return type-id='48b5725f' />
   </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service5allowESt17basic_string_viewIcSt11char_traitsIcEENSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' mangled-name='symbol_ZN7hauberk7service5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service5evictESt17basic_string_viewIcSt11char_traitsIcEES4_NSt6chrono8durationIlSt5ratioILl1ELl1000EEEE'>
+   <parameter type-id='813e7874' />
+   <return type-id='48b5725f' />
+  </function-decl>
   <function-decl name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' mangled-name='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service5startERKNS_6configERNS_13state_machineENS_4hostE'>
+   <parameter type-id='09ecad46' />
+   <return type-id='48b5725f' />
+  </function-decl>
+  <function-decl name='symbol_ZN7hauberk7service6launchERKNS_6configERNS_13state_machineENS_4hostE' mangled-name='symbol_ZN7hauberk7service6launchERKNS_6configERNS_13state_machineENS_4hostE' visibility='default' binding='global' size-in-bits='64' elf-symbol-id='symbol_ZN7hauberk7service6launchERKNS_6configERNS_13state_machineENS_4hostE'>
    <parameter type-id='09ecad46' />
    <return type-id='48b5725f' />
   </function-decl>
@@ -1206,6 +1276,7 @@
    <class-decl name='function&lt;hauberk::result&lt;hauberk::recovered_position&gt;(hauberk::stream&amp;, const hauberk::recovered_position&amp;)&gt;' visibility='default' is-declaration-only='yes' id='6b1e898d' />
    <class-decl name='function&lt;hauberk::result&lt;long unsigned int&gt;(std::span&lt;std::byte, 18446744073709551615&gt;)&gt;' visibility='default' is-declaration-only='yes' id='265921e1' />
    <class-decl name='function&lt;long unsigned int()&gt;' visibility='default' is-declaration-only='yes' id='4f835a31' />
+   <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;()&gt;' visibility='default' is-declaration-only='yes' id='3942e6bc' />
    <class-decl name='function&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;(std::basic_string_view&lt;char, std::char_traits&lt;char&gt; &gt;)&gt;' visibility='default' is-declaration-only='yes' id='36671a12' />
    <class-decl name='function&lt;std::optional&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt;(const hauberk::peer&amp;)&gt;' visibility='default' is-declaration-only='yes' id='743f5312' />
    <class-decl name='function&lt;std::vector&lt;hauberk::donor_request, std::allocator&lt;hauberk::donor_request&gt; &gt;(const std::vector&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt;, std::allocator&lt;std::__cxx11::basic_string&lt;char, std::char_traits&lt;char&gt;, std::allocator&lt;char&gt; &gt; &gt; &gt;&amp;)&gt;' visibility='default' is-declaration-only='yes' id='8d4cb3da' />
@@ -1370,6 +1441,12 @@
       <return type-id='d2fbbdeb' />
      </function-decl>
     </member-function>
+    <member-function access='public' const='yes' vtable-offset='14'>
+     <function-decl name='syncs_beside_commands' mangled-name='_ZNK7hauberk18disk_state_machine21syncs_beside_commandsEv' visibility='default' binding='global' size-in-bits='64'>
+      <parameter type-id='538b5bbd' is-artificial='yes' />
+      <return type-id='c894953d' />
+     </function-decl>
+    </member-function>
    </class-decl>
    <class-decl name='group' size-in-bits='64' visibility='default' id='1b367ad6'>
     <member-type access='private'>
@@ -1426,7 +1503,18 @@
    </class-decl>
    <class-decl name='service' size-in-bits='128' visibility='default' id='8e09d4d2'>
     <member-type access='public'>
+     <enum-decl name='until' id='8f01b7fd'>
+      <underlying-type type-id='4aba8549' />
+      <enumerator name='started' value='0' />
+      <enumerator name='writable' value='1' />
+      <enumerator name='ended' value='2' />
+     </enum-decl>
+    </member-type>
+    <member-type access='public'>
      <typedef-decl name='answer' type-id='926ecabf' id='97b7d309' />
+    </member-type>
+    <member-type access='public'>
+     <typedef-decl name='completion' type-id='31e76c3a' id='24d12701' />
     </member-type>
     <member-type access='public'>
      <typedef-decl name='milliseconds' type-id='4b67e424' id='16508c11' />
@@ -1434,6 +1522,9 @@
     <member-type access='private'>
      <class-decl name='impl' visibility='default' is-declaration-only='yes' id='a309e624' />
     </member-type>
+    <data-member access='private' static='yes'>
+     <var-decl name='no_limit' type-id='366fe181' mangled-name='_ZN7hauberk7service8no_limitE' visibility='default' />
+    </data-member>
     <data-member access='private' layout-offset-in-bits='0'>
      <var-decl name='impl_' type-id='793d17f3' visibility='default' />
     </data-member>
@@ -1710,7 +1801,7 @@
      <var-decl name='sum_ns' type-id='9c313c2d' visibility='default' />
     </data-member>
    </class-decl>
-   <class-decl name='host' size-in-bits='3904' is-struct='yes' visibility='default' id='76edbb99'>
+   <class-decl name='host' size-in-bits='4160' is-struct='yes' visibility='default' id='76edbb99'>
     <member-type access='public'>
      <typedef-decl name='state_taker' type-id='6b1e898d' id='6deef2db' />
     </member-type>
@@ -1776,6 +1867,9 @@
     </data-member>
     <data-member access='public' layout-offset-in-bits='3648'>
      <var-decl name='generation' type-id='4f835a31' visibility='default' />
+    </data-member>
+    <data-member access='public' layout-offset-in-bits='3904'>
+     <var-decl name='activity' type-id='3942e6bc' visibility='default' />
     </data-member>
    </class-decl>
    <class-decl name='link_row' size-in-bits='1984' is-struct='yes' visibility='default' id='165faa50'>
@@ -2288,6 +2382,9 @@
   <function-type size-in-bits='64' id='54e904a7'>
    <parameter type-id='95e97e5e' />
    <return type-id='b4537c97' />
+  </function-type>
+  <function-type size-in-bits='64' id='a3e3fa85'>
+   <return type-id='41cd164a' />
   </function-type>
   <function-type size-in-bits='64' id='6c46a702'>
    <parameter type-id='95e97e5e' />
