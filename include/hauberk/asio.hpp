@@ -385,7 +385,7 @@ class async_group {
 class async_service {
  public:
   using executor_type = boost::asio::any_io_executor;
-  using milliseconds = std::chrono::milliseconds;
+  using milliseconds = std::chrono::milliseconds;  ///< type of `timeout`
 
   /// Takes over a service, usually from `service::launch`, which does not block.
   async_service(executor_type on, service member)

@@ -15,6 +15,7 @@
 #include "api/options/option_change.hpp"
 #include "api/options/values.hpp"
 #include "api/stream.hpp"
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "engine/state_file/state_file.hpp"
 
@@ -254,6 +255,8 @@ result<recovered_position> take_state(const config::values& from, const base::lo
     if (taken && (taken->history != at.history || taken->position < at.position))
       return error(errc::refused, what + " was copied, but host::take_state returned another position: " +
                                       std::to_string(taken->position) + " of " + to_string(taken->history));
+    if (const auto moved = (*source)->progress_now(); taken && !from.is_server)  // its SST has other ways
+      words(base::level::info, "has copied " + what + ": " + base::progress_text(moved.bytes, moved.age));
     const bool is_last = tries >= tries_max || hooks.stop.stop_requested();
     if (taken || !(*source)->has_failed() || is_last) return taken;
     words(base::level::warning, "could not copy " + what + ": " + taken.error().text);

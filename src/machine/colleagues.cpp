@@ -172,6 +172,12 @@ bool colleagues::use_time() {
   return clock_.use(clock::now());
 }
 
+bool colleagues::is_in_round() {
+  if (time_step == 0ms) return false;
+  const std::lock_guard hold(clock_mutex_);
+  return clock_.is_in_round();
+}
+
 bool colleagues::ask_for_time() {
   if (time_step == 0ms) return true;
   const std::lock_guard hold(clock_mutex_);

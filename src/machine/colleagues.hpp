@@ -57,6 +57,8 @@ class colleagues {
   [[nodiscard]] bool use_time();
   /// False while a read would get no time, or that from before a rest or an outage.
   [[nodiscard]] bool ask_for_time();
+  /// See `own_clock::is_in_round`.
+  [[nodiscard]] bool is_in_round();
   [[nodiscard]] std::size_t differing() const { return differing_; }
   [[nodiscard]] bool is_outvoted() const { return is_outvoted_; }
   /// It is outvoted, or differs from another member and no majority decides.

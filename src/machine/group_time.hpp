@@ -40,6 +40,8 @@ class own_clock {
   bool use(steady_time now);
   /// The round is complete. Until then the time is that from before a rest or an outage.
   [[nodiscard]] bool is_current() const { return has_heard_own_ && has_heard_other_; }
+  /// It has a quorum, so the time will soon be current.
+  [[nodiscard]] bool is_in_round() const { return members_ != 0 && !is_current(); }
   /// Another member waits for this clock, so call `tell` now.
   [[nodiscard]] bool is_awaited() const { return is_awaited_; }
 

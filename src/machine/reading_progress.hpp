@@ -35,9 +35,13 @@ class reading_progress {
   [[nodiscard]] std::string words() const {
     const std::lock_guard hold(mutex_);
     if (now_.file == nullptr) return {};
-    return fmt::format("{} a snapshot of {}: {}", now_.doing, base::size_text(now_.file->size()),
-                       base::progress_text(now_.file->bytes_read() - now_.bytes_before,
-                                           std::chrono::steady_clock::now() - now_.began_at));
+    const std::uint64_t size = now_.file->size(), read = now_.file->bytes_read() - now_.bytes_before;
+    const auto took = std::chrono::steady_clock::now() - now_.began_at;
+    const bool is_all_read = 100 * read >= 99 * size;  // its head and its checksum are left out
+    return fmt::format("{} a snapshot of {}: {}", now_.doing, base::size_text(size),
+                       is_all_read ? fmt::format("it is read, and the program still works after {} s",
+                                                 took / std::chrono::seconds(1))
+                                   : base::progress_text(read, took));
   }
 
  private:

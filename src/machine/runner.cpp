@@ -85,7 +85,8 @@ void runner::run(const std::function<void()>& has_joined) {
   backups_.close();
   lock_.close();
   reads.close();
-  commands.close(end ? "the service has stopped" : "the service has ended: " + end.error().text);
+  const bool is_stopped = end || end.error().code == errc::interrupted;
+  commands.close(is_stopped ? "the service has stopped" : "the service has ended: " + end.error().text);
   alarm.close();
   commands.advance(due_);
   reply_to(due_);

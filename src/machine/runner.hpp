@@ -94,6 +94,8 @@ class runner {
   void tell_clock_until_stop();
   /// Returns the stay in which the state has all that was answered before this call.
   result<unsigned> await_newest(clock::time_point deadline);
+  /// False if this member has not started by then.
+  bool await_local_state(clock::time_point deadline);
   void apply(const message& one);
   void answer_all();
   void reply_to(std::vector<submissions::reply>& due) const;

@@ -84,13 +84,18 @@ result<unsigned> runner::await_newest(clock::time_point deadline) {
   return error(errc::closed, "the service has ended");
 }
 
+// After a rest the time is as old as that. But such a read must not depend on the others for long.
+bool runner::await_local_state(clock::time_point deadline) {
+  use_time();
+  std::unique_lock hold(mutex_);
+  if (!moved_.wait_until(hold, deadline, [this] { return stay_ != 0 || end_; })) return false;
+  moved_.wait_until(hold, std::min(deadline, clock::now() + 2 * others_.time_step),
+                    [this] { return !others_.is_in_round(); });
+  return true;
+}
+
 result<void> runner::read(read_mode how, const std::function<void()>& look, clock::time_point deadline) {
-  if (how.is_local) {
-    use_time();
-    const auto has_state = [this] { return stay_ != 0 || end_; };
-    if (std::unique_lock hold(mutex_); !moved_.wait_until(hold, deadline, has_state))
-      return error(errc::timed_out, "this member is still starting");
-  }
+  if (how.is_local && !await_local_state(deadline)) return without_quorum();
   for (;;) {
     const result<unsigned> stay = how.is_local ? result<unsigned>(0U) : await_newest(deadline);
     if (!stay) return stay.error();

@@ -237,7 +237,8 @@ void snapshots::sync() {
     disk_->sync();
   });
   const clock::time_point now = clock::now();
-  syncs_at_ = now + std::max<clock::duration>(1s, work_for_each_pause * (now - began));
+  const clock::duration work = disk_->syncs_beside_commands() ? 0s : work_for_each_pause * (now - began);
+  syncs_at_ = now + std::max<clock::duration>(1s, work);
   note_saved(books_.at.position, 0);
 }
 

@@ -101,7 +101,9 @@ error submissions::give_up(place one) {
   if (to_ == nullptr || !to_->wait_primary({}))
     return not_sent(errc::not_primary, "this member has no quorum, or is joining");
   if (awaits_time_)
-    return not_sent(errc::timed_out, "this member is still catching up with the group's time");
+    return not_sent(errc::timed_out,
+                    "this member waits for the group's time. Another clock has not come, or the program "
+                    "keeps the service's thread busy");
   if (!to_->wait_writable(bytes, {}))
     return not_sent(errc::window_full, "the group takes no more now. The log may say why");
   return not_sent(errc::timed_out, lacks_session ? "this member is still opening its session"

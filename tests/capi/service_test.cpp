@@ -272,7 +272,8 @@ TEST_F(CService, PrepareLogsTheActivityOfTheHost) {
   const auto work = [](void* context) {
     EXPECT_EQ(of(context).told_.get_future().wait_for(std::chrono::seconds(30)), std::future_status::ready);
   };
-  EXPECT_EQ(hauberk_prepare(options("db1", "").c_str(), &host, work, this, &why_), HAUBERK_OK) << why_.text;
+  const std::string text = options("db1", "node.state_dir=" + (folder_ / ""));
+  EXPECT_EQ(hauberk_prepare(text.c_str(), &host, work, this, &why_), HAUBERK_OK) << why_.text;
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ TEST_F(Services, AnswerInTimeWhileTheyRestoreAndGoOnAfterwards) {
   EXPECT_EQ(code_told_to([&](auto then) { return c.open_session_async(then, 30ms); }).get(),
             errc::not_primary);
   EXPECT_EQ(c.wait(until::started, 30ms).error().code, errc::timed_out);
-  EXPECT_EQ(c.read_with({.is_local = true}, must_not_look, 30ms).error().code, errc::timed_out);
+  EXPECT_EQ(c.read_with({.is_local = true}, must_not_look, 30ms).error().code, errc::not_primary);
   EXPECT_TRUE(
       eventually([&] { return words_.said().find("c 2 restores a snapshot of ") != std::string::npos; }));
 
@@ -165,6 +165,15 @@ TEST_F(Services, WriteNothingWhileNobodyUsesTheTimeAndHaveItWhenSomebodyDoes) {
   const auto before_command = now();
   submit("c", "x");
   EXPECT_GE(std::stoll(read("a").at(0)), before_command);
+}
+
+TEST_F(Services, GiveALocalReadNoTimeFromBeforeARest) {
+  for (const char* name : {"a", "b"}) begin(name, {}, [](word_list& made) { made.time_step = 1s; });
+  std::chrono::system_clock::time_point last;
+  ASSERT_TRUE(at("a").read([&] { last = service::time(); }));
+  std::this_thread::sleep_until(last + 6s);  // it has to be idle: any call would use the time
+  const auto before = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
+  EXPECT_TRUE(at("b").read_with({.is_local = true}, [&] { EXPECT_GE(service::time(), before); }));
 }
 
 }  // namespace

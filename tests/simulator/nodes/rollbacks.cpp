@@ -295,7 +295,11 @@ void administrator::boot_old_machine(bool loses_tables) {
     fail("silent_loss",
          emptied.name + " takes a copy that has less than its history file:" + group_.describe());
   // If the others have brought the old machine up to date, the new one is the outdated copy now.
-  if (!moved.serves() || std::ranges::count_if(others, &node::serves) < 2) {
+  // An arbitrator can do that only with its history file.
+  const auto serves_with_data = [this](node* one) {
+    return one->serves() && (!one->is_arbitrator || group_.is_durable);
+  };
+  if (!moved.serves() || std::ranges::count_if(others, serves_with_data) < 2) {
     for (node* one : others) stop_in_order(*one);
     moved.disk.restore(new_machine.files);
     moved.replace_data(new_machine.data);

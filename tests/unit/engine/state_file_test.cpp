@@ -120,8 +120,8 @@ class StateFile : public testing::Test {
 
   static constexpr std::streamoff slot_bytes = 768 * 1024;
   std::string folder_, said_;
-  const base::logger words_{
-      [this](base::level, std::string_view line) { said_ += std::string(line) + "\n"; }};
+  const base::logger words_{[this](base::level, std::string_view line) { said_ += std::string(line) + "\n"; },
+                            base::level::debug};
 };
 
 TEST_F(StateFile, KeepsTheNewest) {

@@ -350,7 +350,8 @@ class examination {
                    "It is a member, but durable commits rest on the disks of the other keepers.",
                    fmt::format("Read its {}. If its disk is full or has failed, repair that and restart it.",
                                log_name()));
-      else if (now_.primaries() == 0)  // else it has a finding as a member
+      else if (const bool does_run = member != nullptr && member->is == standing::waiting;
+               now_.primaries() == 0 && !does_run)  // else another finding speaks of it
         add_outage(severity::warning, "keeper_away", keeper.name, "The keeper " + keeper.name + " is away",
                    "Durable commits need a majority of the keepers, and it still counts as one.",
                    "Start it. If it is gone for good, force the group: without a quorum no node can be "
