@@ -35,10 +35,10 @@ result<void> async_reads::add(std::function<void()> look, std::function<void(res
 
 async_reads::clock::time_point async_reads::expire(clock::time_point now, const error& why) {
   std::unique_lock hold(mutex_);
-  const auto late =
-      std::ranges::stable_partition(waiting_, [now](const wanted& one) { return now < one.deadline; });
-  const std::vector<wanted> due(std::make_move_iterator(late.begin()), std::make_move_iterator(late.end()));
-  waiting_.erase(late.begin(), late.end());
+  const auto late = std::stable_partition(waiting_.begin(), waiting_.end(),
+                                          [now](const wanted& one) { return now < one.deadline; });
+  const std::vector<wanted> due(std::make_move_iterator(late), std::make_move_iterator(waiting_.end()));
+  waiting_.erase(late, waiting_.end());
   const clock::time_point next = waiting_.empty()
                                      ? clock::time_point::max()
                                      : std::ranges::min_element(waiting_, {}, &wanted::deadline)->deadline;

@@ -98,7 +98,7 @@ def verdict(cluster, given):
         for one in cluster.servers:
             one.kill()
         first.restart()
-        wait("it says so", lambda: "has a quorum" in tool(cluster, "doctor")[1].splitlines()[-1], 30, 0.2)
+        wait("it says so", lambda: "No quorum" in tool(cluster, "doctor")[1].splitlines()[-1], 30, 0.2)
 
 
 @fault("failed-sst", "a joiner's own log says why its SST has failed at the donor", method="mariabackup")
