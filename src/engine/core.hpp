@@ -122,6 +122,7 @@ class core final : private net::handler {
   // The transport's threads.
   void on_up(net::connection_id id, bool dialled, std::string remote, link::up peer) override;
   void on_messages(net::connection_id id, std::vector<wire::message> batch) override;
+  void after_messages(net::follow_up how) override;
   void on_written(net::connection_id id, std::size_t bulk_bytes) override;
   void on_worn(net::connection_id id) override;
   void on_down(net::connection_id id, std::uint64_t dial, link::down why) override;
@@ -147,6 +148,8 @@ class core final : private net::handler {
   void handle(dial_failed& one);
   static void handle(const task& one) { one(); }
   static void handle(const commit_step& one) { one.run(); }
+  /// This run has only moved commits on so far, and the replica needs no more than that.
+  [[nodiscard]] bool is_calm() const { return housekeeping_.is_short_run() && strand_.replica->is_calm(); }
   void keep_house();
   [[nodiscard]] base::time_point next_housekeeping() const;
   void handle_time();
@@ -164,7 +167,7 @@ class core final : private net::handler {
   void settle();
   void advance();
   bool drain_mesh();
-  bool drain_replica();
+  void drain_replica();
   void carry_out(mesh::dial& one);
   void carry_out(mesh::close_link& one);
   void carry_out(mesh::peer_up& one);

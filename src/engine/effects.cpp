@@ -10,18 +10,21 @@ void core::settle() {
   do {
     if (!strand_.is_out) advance();
     if (!strand_.is_out && strand_.replica->end()) end_stay(*strand_.replica->end());
-  } while (pull_events() != 0 && spool_.has_room());
+  } while (pull_events() != 0 && spool_.has_room() && !is_calm());
 }
 
 void core::advance() {
-  drain_mesh();
-  past_.to_replica.advance();
-  past_.to_file.advance();
+  if (!housekeeping_.is_short_run()) {
+    drain_mesh();
+    past_.to_replica.advance();
+    past_.to_file.advance();
+  }
   if (!past_.to_replica.is_under_way())
     if (const auto behind = past_.own.take_gap()) fill_gap(*behind);
   if (past_.to_replica.is_under_way() || past_.to_file.is_under_way()) housekeeping_.note_news();
   strand_.replica->flush(strand_.now);
-  while (drain_replica() || drain_mesh()) continue;
+  do drain_replica();
+  while (!housekeeping_.is_short_run() && drain_mesh());
   sending_.send_queued();  // before the events: the others wait for this
 }
 
@@ -41,17 +44,14 @@ bool core::drain_mesh() {
   return any;
 }
 
-bool core::drain_replica() {
-  bool any = false;
+void core::drain_replica() {
   fences_.publish_lease();
   while (!strand_.is_out) {
     auto one = strand_.replica->next_effect();
     if (!one) break;
-    any = true;
     if (!std::holds_alternative<replica::send>(*one)) housekeeping_.note_news();
     std::visit([this](auto& what) { carry_out(what); }, *one);
   }
-  return any;
 }
 
 void core::carry_out(mesh::dial& one) {

@@ -50,7 +50,9 @@ std::size_t core::pull_events() {
   const auto pull = [&](std::optional<replica::event> one) {
     if (!one) return false;
     ++count;
-    if (!std::holds_alternative<replica::message_event>(*one)) housekeeping_.note_news();
+    if (!std::holds_alternative<replica::message_event>(*one) &&
+        !std::holds_alternative<replica::fence_event>(*one))
+      housekeeping_.note_news();
     std::visit([this](auto& what) { deliver(what); }, *one);
     return true;
   };
@@ -71,7 +73,8 @@ std::size_t core::pull_events() {
     }
   }
   if (settings_.stands_in) (void)delivery_.take_staged();  // nobody would receive them
-  if (!past_.to_replica.is_under_way()) past_.own.feed();  // before the log is trimmed
+  const bool is_filed = past_.own.has_all(strand_.replica->held_upto()) && is_calm();
+  if (!is_filed && !past_.to_replica.is_under_way()) past_.own.feed();  // before the log is trimmed
   return count;
 }
 

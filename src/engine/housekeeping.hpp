@@ -31,10 +31,7 @@ class housekeeping {
  private:
   [[nodiscard]] static bool is_frame_of_commit(const wire::message& one) {
     const auto* const said = std::get_if<replica::envelope>(&one);
-    return said != nullptr && (std::holds_alternative<replica::data>(said->what) ||
-                               std::holds_alternative<replica::order>(said->what) ||
-                               std::holds_alternative<replica::held>(said->what) ||
-                               std::holds_alternative<replica::synced>(said->what));
+    return said != nullptr && replica::is_step_of_commit(*said);
   }
   [[nodiscard]] static bool is_of_commit(const input& one) {
     if (const auto* const frames = std::get_if<link_messages>(&one))

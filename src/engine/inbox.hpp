@@ -66,6 +66,10 @@ class inbox {
     const std::lock_guard hold(mutex_);
     waiting_.push_back(std::move(one));
   }
+  [[nodiscard]] bool empty() {
+    const std::lock_guard hold(mutex_);
+    return waiting_.empty();
+  }
   /// Swaps everything that waits into `into`, whose capacity is kept for the next round.
   void take(std::vector<input>& into) {
     into.clear();

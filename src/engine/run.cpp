@@ -89,7 +89,12 @@ void core::on_up(net::connection_id id, bool dialled, std::string remote, link::
   if (!streams_.hear_up(id, peer)) tell(link_up{id, dialled, std::move(remote), std::move(peer)});
 }
 void core::on_messages(net::connection_id id, std::vector<wire::message> batch) {
-  if (!streams_.hear_messages(id, batch)) tell(link_messages{id, std::move(batch)});
+  if (!streams_.hear_messages(id, batch)) inbox_.put(link_messages{id, std::move(batch)});
+}
+void core::after_messages(net::follow_up how) {
+  if (inbox_.empty()) return;  // they were of a stream
+  if (how == net::follow_up::later) return wake();
+  if (!awake_.exchange(true)) strand_.transport->dispatch([this] { run(); });
 }
 void core::on_written(net::connection_id id, std::size_t bulk_bytes) {
   if (streams_.hear_written(id, bulk_bytes) || bulk_bytes == 0) return;
@@ -395,6 +400,7 @@ void core::publish_state() {
   submissions_.set_throttled(now.is_throttled && !strand_.is_out, !now.waits_for.is_nil());
   broadcasts_.claim_share(numbers_.count.members);
   broadcasts_.settle(strand_.is_out ? 0 : now.in_flight, strand_.is_out ? 0 : now.in_flight_bytes);
+  if (is_calm() && delivery_.staged().empty()) return;  // the next event or beat publishes the numbers
   numbers_.publish(matrix_.known());
   waits_.note_state(is_primary, !delivery_.has_room());
   if (waits_.was_primary()) return;

@@ -177,13 +177,14 @@ void connection::on_readable(const boost::system::error_code& problem) {
   if (is_over_) return discard();
   if (paused_until_ && !problem) return read_after_pause();
   look_at_path();
+  read_bytes_ = 0;
   const boost::system::error_code end = problem ? problem : read(turns_max);
   if (end) {
     ended(end);
   } else {
     wait_readable();
   }
-  advance();
+  advance(read_bytes_ < many_bytes ? follow_up::here : follow_up::later);  // else more is coming
 }
 
 // Handshakes always get a thread beside them, so that strangers do not keep the group waiting; many bytes
@@ -202,6 +203,7 @@ boost::system::error_code connection::read(int turns) {
     if (end) break;
     if (!decrypting && is_long(count)) decrypting.emplace(hub_.threads);
     link_.handle_input(transport::now(), count);
+    read_bytes_ += count;
     if (count < space.size()) break;
   }
   return would_block(end) ? boost::system::error_code() : end;
@@ -267,15 +269,20 @@ void connection::write() {
 }
 
 // What follows every input: tell the owner, write what there is to write, end when all is said.
-void connection::advance() {
+void connection::advance(follow_up how) {
   if (is_finished_) return;
   if (const auto hosts = link_.take_lookups(); !hosts.empty()) look_up(hosts);
   report();
   if (!peer_is_gone_) write();
   report();
-  if (!is_over_) return arm();
-  if (peer_is_gone_) return finish();
-  begin_linger();
+  if (!is_over_) {
+    arm();
+  } else if (peer_is_gone_) {
+    finish();
+  } else {
+    begin_linger();
+  }
+  if (std::exchange(has_messages_out_, false) && !hub_.is_stopping()) hub_.owner.after_messages(how);
 }
 
 // The first host that has the peer's address ends the wait, so a name whose servers do not answer delays only
@@ -304,6 +311,7 @@ void connection::end_lookup(bool is_listed) {
 }
 
 void connection::flush(std::vector<wire::message>& batch, std::size_t& bulk_bytes) {
+  has_messages_out_ = has_messages_out_ || !batch.empty();
   if (!batch.empty()) hub_.owner.on_messages(id_, std::exchange(batch, {}));
   if (bulk_bytes != 0) hub_.owner.on_written(id_, std::exchange(bulk_bytes, 0));
 }

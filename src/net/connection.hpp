@@ -51,7 +51,7 @@ class connection : public std::enable_shared_from_this<connection> {
   void discard();
   void wait_writable();
   void write();
-  void advance();
+  void advance(follow_up how = follow_up::later);
   void look_up(const std::vector<std::string>& hosts);
   void end_lookup(bool is_listed);
   void report();
@@ -78,7 +78,9 @@ class connection : public std::enable_shared_from_this<connection> {
   bool peer_is_gone_ = false;  // end of file or an error: nobody reads our last words
   bool is_shut_ = false;       // all was written and our end of file sent
   bool is_finished_ = false;
-  std::size_t lookups_left_ = 0;  // host names that the greeting waits for
+  bool has_messages_out_ = false;  // and `after_messages` is owed
+  std::size_t read_bytes_ = 0;     // since the socket became readable
+  std::size_t lookups_left_ = 0;   // host names that the greeting waits for
   base::time_point armed_ = base::never;
   base::time_point linger_until_ = base::never;
   std::optional<base::time_point> paused_until_;

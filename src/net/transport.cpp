@@ -186,6 +186,12 @@ void transport::post(std::function<void()> task) {
   });
 }
 
+void transport::dispatch(std::function<void()> task) {
+  asio::dispatch(inside_->engine, [inside = inside_.get(), task = std::move(task)] {
+    if (!inside->shared.is_stopping()) task();
+  });
+}
+
 void transport::post_long(std::function<void()> task) {
   asio::post(inside_->long_tasks, [inside = inside_.get(), task = std::move(task)] {
     if (inside->shared.is_stopping()) return;

@@ -41,6 +41,9 @@ struct outgoing {
 /// Why a dial came to nothing.
 enum class dial_failure { refused, unreachable, timed_out, unresolved };
 
+/// Whether this thread may do what follows from messages, which saves it a round through the event loop.
+enum class follow_up : std::uint8_t { here, later };
+
 /// Called from the I/O threads. Must not block.
 class handler {
  public:
@@ -48,6 +51,8 @@ class handler {
   /// `remote` is the peer's host as the socket sees it, without port.
   virtual void on_up(connection_id id, bool dialled, std::string remote, link::up peer) = 0;
   virtual void on_messages(connection_id id, std::vector<wire::message> batch) = 0;
+  /// Follows one or more `on_messages`, as the last step of their connection.
+  virtual void after_messages(follow_up /*how*/) {}
   virtual void on_written(connection_id id, std::size_t bulk_bytes) = 0;
   /// See link::worn.
   virtual void on_worn(connection_id) {}
@@ -125,6 +130,8 @@ class transport {
   [[nodiscard]] net::turned_away turned_away() const;
   /// Runs `task` on the engine's strand: one at a time, in order of posting.
   void post(std::function<void()> task);
+  /// The same, but at once if that strand is free. From a handler call that does not run on it.
+  void dispatch(std::function<void()> task);
   /// Runs `task`, which may take long, beside everything else: one at a time, in order of posting.
   void post_long(std::function<void()> task);
   /// Runs `task` on the engine's strand at `when`, replacing the alarm set before.

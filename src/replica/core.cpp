@@ -1,4 +1,4 @@
-// The wiring, commands, links, and the order in which the parts do their work.
+// The wiring, commands, links, deadlines and status.
 #include "replica/core.hpp"
 
 #include <algorithm>
@@ -6,7 +6,6 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
-#include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
 
@@ -175,129 +174,6 @@ void core::handle_refused(uuid process) {
 
 void core::handle_written(uuid process, std::uint64_t bytes) {
   if (const peer* p = my_.find_peer(process)) serving_.note_written(*p, out_.return_credit(*p, bytes));
-}
-
-void core::advance(time_point now) {
-  if (now <= my_.now) return;  // one reading of the clock serves a whole batch of inputs
-  my_.now = now;
-  pledges_.date();
-  grants_.expire();
-  flow_.begin_moment();
-  if (my_.is_gone() || my_.is_idle()) return;
-  judge_primacy();
-  carry_out(joining_.handle_time());
-  for (const auto& [seat, asked] : election_.take_late_requests()) {
-    const peer* p = my_.find_peer(seat.process);
-    if (p != nullptr && p->seat == seat.number && my_.is_reachable(*p)) take(*p, asked);
-  }
-  if (election_.yields_for_disk()) step_down("its disk is slow, and others wait for its state file");
-  carry_out(election_.consider());
-}
-
-void core::flush() {
-  batching_.release();
-  if (my_.is_gone()) return;
-  if (my_.now >= heartbeats_.next_turn()) take_turn();
-  if (my_.is_gone()) return;
-  if (relaying_.are_routes_due()) choose_routes();
-  if (forwarding_.is_choice_due()) choose_forwarders();
-  consider_reforming();
-  if (my_.is_frozen()) return;
-  keeper_changes_.note_absent();
-  if (my_.is_leader()) roll_call_.age(membership_.is_draining());
-  std::pair<position_t, position_t> views;
-  do {  // what waits for a view goes on at once: no message may come that would wake it
-    views = {my_.views.newest_at, my_.views.committed_at};
-    storing_.advance();
-    consider_changes();
-    consider_view();
-    order_broadcasts();
-    commits_.advance_held();
-    commit();
-    storing_.advance();
-    consider_view();
-  } while (views != std::pair(my_.views.newest_at, my_.views.committed_at));
-  batching_.choose(membership_.is_draining() || placement_.has_heir());
-  spread_.pump(membership_.is_draining());
-  if (my_.is_leader() && !my_.senders.find(my_.self)->received.empty()) {
-    order_broadcasts();  // a large one may have travelled by now
-    commit();
-  }
-  relaying_.pump();
-  if (my_.is_leader()) spread_.send_receipts();
-  if (my_.is_leader()) grants_.consider(membership_.is_draining() || placement_.is_handing_over());
-  ordering_.pump();
-  carry_out(fetching_.consider());
-  serving_.pump();
-  commits_.announce_held(batching_, may_acknowledge_with_sync());
-  announce_stored();
-  lag_.measure(outbox_.in_flight() != 0 || is_throttled(), outbox_.first_uncommitted());
-  if (flow_.measure(lag_.paced_by())) heartbeats_.beat_soon();
-  read_lease_.consider();
-  pledges_.fit_to_lines(read_lease_.is_wanted());
-  fences_.ask_leader();
-  heartbeats_.beat_what_is_due();
-  fences_.answer_rounds();
-  fences_.answer_confirmed();
-  placement_.ask_heir();
-  carry_out(leaving_.consider());
-  placement_.ask_heir_to_leave();
-  spread_.ask_again();
-  trimming_.trim();
-}
-
-void core::consider_changes() {
-  if (my_.is_gone() || my_.is_joiner() || !my_.in_history()) return;
-  requests_.send_due();
-  if (my_.is_leader()) {
-    evictions_.evict_laggards();
-    changes_.conclude_settled();
-    evictions_.consider();
-  }
-  rollout_.consider();
-}
-
-void core::order_broadcasts() {
-  if (!my_.is_leader() || membership_.is_draining() || placement_.is_handing_over()) return;
-  if (my_.pinned_bytes() > trimming_.unstable_max() || founding_.is_holding_back()) return;
-  // DURABLE 3.
-  if (my_.progress.unstored_bytes() > my_.settings.window_bytes / 4 || keeper_changes_.holds_messages())
-    return;
-  ordering_.order_all();
-}
-
-// A view that commits brings other quorums, by which more may be committed.
-void core::commit() {
-  if (!my_.in_history() || my_.is_joiner()) return;
-  apply_committed();
-  while (my_.progress.held() > my_.progress.commit_known()) {  // else nothing here could be news
-    const position_t before = my_.progress.applied();
-    commits_.count();
-    apply_committed();
-    if (my_.progress.applied() == before) return;
-  }
-}
-
-void core::apply_committed() {
-  while (const std::optional<position_t> view_at = commits_.apply_until_view()) put_in_force(*view_at);
-}
-
-// AHEAD 8. Nothing is released before a quorum has synced it, so nobody gains by hearing earlier that it is
-// held. That is otherwise at the holder of a lease, whose word alone is awaited.
-bool core::may_acknowledge_with_sync() const {
-  if (!my_.is_follower() || !my_.progress.is_durable() || !storing_.awaits_sync()) return false;
-  if (read_lease_.is_wanted() || std::ranges::count(my_.holders.seats, my_.self) != 0) return false;
-  const view& now = *my_.views.committed;
-  return lets_write_ahead(now) && are_keepers_the_voters(now) &&
-         history_feed_.writable() == my_.progress.held();
-}
-
-void core::announce_stored() {
-  storing_.announce();
-  if (!my_.is_leader() || !my_.progress.is_durable()) return;
-  for (const auto& [process, p] : my_.peers) {
-    if (!batching_.is_news_deferred(p)) storing_.tell_stored(p);
-  }
 }
 
 bool core::is_throttled() const {

@@ -1,7 +1,8 @@
 // The inside of `replica`: the parts of one member, and all that concerns several of them. Parts return what
 // they have found out, and `core` calls the next one. Nothing outside this folder includes this header.
 //
-//   core.cpp         the wiring, commands, links, and the order of work (`flush`)
+//   core.cpp         the wiring, commands, links, deadlines and status
+//   flush.cpp        the order of work, and what a calm member skips
 //   dispatch.cpp     which parts get a message
 //   transitions.cpp  what happens when role, epoch, seat, view or history change
 #pragma once
@@ -107,14 +108,21 @@ class core {
   [[nodiscard]] bool has_room_for_past() const { return !catch_up_.is_under_way() || catch_up_.has_room(); }
   void handle_past_end(const uuid& history);
   void handle_file(file_state state, std::uint64_t answers) {
-    storing_.handle_file(std::move(state), answers);
-    if (!my_.is_gone() && !my_.is_idle()) judge_primacy();
+    if (storing_.handle_file(std::move(state), answers)) end_calm();
+    if (!is_calm() && !my_.is_gone() && !my_.is_idle()) judge_primacy();
   }
   void handle_first_unsaved(position_t position) { storing_.note_first_unsaved(position); }
   void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
   void handle_progress(const application_progress& now) { lag_.note(now); }
   [[nodiscard]] std::optional<payload_limit> tightest_limit() const { return flow_.tightest_limit(); }
-  void advance(time_point now);  ///< every input begins with it
+  /// Every input begins with one of these two.
+  void advance(time_point now) {
+    end_calm();
+    advance_for_commit(now);
+  }
+  void advance_for_commit(time_point now);
+  [[nodiscard]] bool is_calm() const;
+  [[nodiscard]] position_t held_upto() const { return my_.progress.held(); }
 
   void flush();
   std::optional<effect> next_effect() { return out_.next_effect(); }
@@ -144,6 +152,7 @@ class core {
     return p != nullptr && p->is_up ? p->history : uuid{};
   }
   void check() const;
+  void check_calm();
 
  private:
   // core.cpp
@@ -151,9 +160,18 @@ class core {
   void choose_routes();
   void choose_forwarders();
   void repeat_to(const peer& p);
+  [[nodiscard]] bool is_throttled() const;
+
+  // flush.cpp
+  void end_calm() { calm_until_ = {}; }
+  [[nodiscard]] bool is_steady() const;
+  [[nodiscard]] time_point next_change() const;
+  void consider_time();
+  [[nodiscard]] bool look_around();
+  void relay();
+  void consider_leaving();
   void consider_changes();
   void order_broadcasts();
-  [[nodiscard]] bool is_throttled() const;
   void commit();
   void apply_committed();
   [[nodiscard]] bool may_acknowledge_with_sync() const;
@@ -207,6 +225,7 @@ class core {
   member_state my_;
   std::optional<farewell_event> end_;
   std::uint64_t elections_won_ = 0;
+  time_point calm_until_{};
 
   // A part knows only parts that stand above it.
   output out_;

@@ -13,9 +13,18 @@ namespace {
 constexpr epoch_t epoch_leap_max = 64 * forced_step;
 }  // namespace
 
+bool is_step_of_commit(const envelope& message) {
+  const body& what = message.what;
+  return !message.by.is_set() &&
+         (std::holds_alternative<data>(what) || std::holds_alternative<order>(what) ||
+          std::holds_alternative<held>(what) || std::holds_alternative<synced>(what) ||
+          std::holds_alternative<fence_request>(what) || std::holds_alternative<fence_answer>(what));
+}
+
 void core::handle_message(uuid from, const envelope& message) {
   peer* p = my_.peers.edit(from);
   if (p == nullptr || !p->is_up || my_.is_gone()) return;
+  if (!is_step_of_commit(message) || message.seat != p->seat) end_calm();
   if (!message.by.is_set()) return take_message(*p, message, false);
   if (peer* origin = relaying_.take(*p, message)) take_message(*origin, message, true);
 }
@@ -67,13 +76,13 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const leave& m) { leaving_.handle(from, m); },
                  [&](const removed& m) { carry_out(seats_.handle(from, m)); },
                  [&](const fence_request& m) {
-                   if (my_.is_leader()) batching_.note_active(from);
+                   if (my_.is_leader()) batching_.note_reader(from);
                    read_lease_.note_fences(1);
                    fences_.handle(from, m);
                  },
                  [&](const fence_answer& m) { fences_.handle(from, m); },
                  [&](const lease_request& m) {
-                   if (my_.is_leader()) batching_.note_active(from);
+                   if (my_.is_leader()) batching_.note_reader(from);
                    grants_.handle(from, m);
                  },
                  [&](const lease_grant& m) { read_lease_.handle(from, m); },
@@ -87,8 +96,8 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const synced& m) {
                    if (my_.is_leader() && m.upto > my_.progress.released())
                      batching_.note_helped(from, m.upto);
-                   storing_.handle(from, m);
-                   judge_primacy();
+                   if (storing_.handle(from, m)) end_calm();
+                   if (!is_calm()) judge_primacy();
                  },
              },
              what);

@@ -55,6 +55,7 @@ class output {
   std::optional<event> next_event();
   /// The next answer to a fence or a change, whatever stands before it.
   std::optional<event> next_answer();
+  [[nodiscard]] std::size_t effects() const { return effects_.size(); }
   [[nodiscard]] std::size_t events() const { return events_.size(); }
   [[nodiscard]] std::uint64_t refused() const { return refused_; }
 

@@ -22,7 +22,7 @@ void replica::join_group(time_point now, recovered_position from) {
   core_->join_group(from);
 }
 result<std::uint64_t> replica::broadcast(time_point now, std::vector<base::buffer> payloads) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   return core_->broadcast(std::move(payloads));
 }
 void replica::leave_group(time_point now) {
@@ -38,7 +38,7 @@ result<void> replica::force(time_point now, const force_order& order) {
   return core_->force(order);
 }
 void replica::fence(time_point now, std::uint64_t id) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   core_->fence(id);
 }
 void replica::renew_fence_lease(time_point now) {
@@ -67,11 +67,11 @@ void replica::handle_refused(time_point now, uuid process) {
   core_->handle_refused(process);
 }
 void replica::handle_message(time_point now, uuid from, const envelope& message) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   core_->handle_message(from, message);
 }
 void replica::handle_written(time_point now, uuid process, std::uint64_t bytes) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   core_->handle_written(process, bytes);
 }
 void replica::handle_recorded(time_point now, std::uint64_t number) {
@@ -98,7 +98,7 @@ void replica::handle_past_end(time_point now, const uuid& history) {
   core_->handle_past_end(history);
 }
 void replica::handle_file(time_point now, file_state state, std::uint64_t answers) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   core_->handle_file(std::move(state), answers);
 }
 void replica::handle_first_unsaved(position_t position) { core_->handle_first_unsaved(position); }
@@ -112,23 +112,25 @@ std::optional<past> replica::next_past(position_t after, std::optional<position_
   return core_->next_past(after, upto);
 }
 file_comparison replica::compare(const file_state& file) const { return core_->compare(file); }
-void replica::handle_time(time_point now) { core_->advance(now); }
+void replica::handle_time(time_point now) { core_->advance_for_commit(now); }
 void replica::flush(time_point now) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   core_->flush();
 }
 std::optional<effect> replica::next_effect() { return core_->next_effect(); }
 std::optional<event> replica::next_event(time_point now) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   return core_->next_event();
 }
 void replica::next_messages(time_point now, std::size_t count_max, std::uint64_t bytes_max,
                             message_run& into) {
-  core_->advance(now);
+  core_->advance_for_commit(now);
   core_->next_messages(count_max, bytes_max, into);
 }
 std::optional<event> replica::next_answer() { return core_->next_answer(); }
 time_point replica::next_deadline() const { return core_->next_deadline(); }
+bool replica::is_calm() const { return core_->is_calm(); }
+position_t replica::held_upto() const { return core_->held_upto(); }
 status replica::current() const { return core_->current(); }
 std::vector<member_status> replica::member_statuses() const { return core_->member_statuses(); }
 std::string replica::standing_warning() const { return core_->standing_warning(); }
@@ -138,5 +140,6 @@ view_ptr replica::current_view() const { return core_->current_view(); }
 view_ptr replica::newest_view() const { return core_->newest_view(); }
 uuid replica::history_of(const uuid& process) const { return core_->history_of(process); }
 void replica::check() const { core_->check(); }
+void replica::check_calm() { core_->check_calm(); }
 
 }  // namespace hauberk::replica

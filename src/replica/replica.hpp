@@ -312,6 +312,9 @@ struct fence_lease {
 
 class core;
 
+/// It concerns no more than the next commits, or a fence.
+[[nodiscard]] bool is_step_of_commit(const envelope& message);
+
 class replica {
  public:
   /// `seed` feeds the only randomness (election jitter). `log` receives lines for people.
@@ -424,6 +427,10 @@ class replica {
   /// An arbitrator's file has to retain all behind this (DURABLE 20). It may fall when a member goes.
   [[nodiscard]] position_t safe_without_arbitrators() const;
 
+  /// Since it was found steady, only steps of commits have come. A `flush` then takes only those steps, and
+  /// has nothing to send when events were taken.
+  [[nodiscard]] bool is_calm() const;
+  [[nodiscard]] position_t held_upto() const;
   [[nodiscard]] status current() const;
   /// Empty unless the group is durable.
   [[nodiscard]] std::vector<keeper_status> keeper_statuses() const;
@@ -444,6 +451,8 @@ class replica {
   [[nodiscard]] uuid history_of(const uuid& process) const;
   /// Aborts with a message if an internal invariant does not hold (tests and the simulator call it often).
   void check() const;
+  /// After a `flush`: takes the steps that it has skipped, and aborts if they do anything.
+  void check_calm();
 
  private:
   std::unique_ptr<core> core_;

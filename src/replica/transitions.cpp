@@ -18,6 +18,7 @@ namespace hauberk::replica {
 
 void core::carry_out(next_step what) {
   if (std::holds_alternative<std::monostate>(what)) return;
+  end_calm();
   std::visit(by_kind{
                  [](std::monostate) {},
                  [&](const step::end_seat& how) { end_seat(how); },

@@ -356,6 +356,8 @@ void machine::finish_step(time_point now) {
   }
   prove(now);
   process_->core.flush(now);
+  if (process_->core.is_calm()) around_.seen.reach(state::calm);
+  process_->core.check_calm();
   if (!drain_effects()) return;
   take_events(now);
   if (!drain_effects()) return;

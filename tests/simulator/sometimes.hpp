@@ -101,6 +101,7 @@ enum class state : std::size_t {
   write_lost,
   sent_in_batches,
   delivered_in_batches,
+  calm,
   // Only with `--durable`.
   refounded,
   file_copied,
@@ -205,6 +206,7 @@ inline constexpr std::array<std::string_view, static_cast<std::size_t>(state::co
     "died while its state file was written",
     "sent in batches",
     "delivered in batches",
+    "calm",
     "re-formed from keepers",
     "file copied to the founder",
     "a keeper's file takes what is brought",

@@ -1,9 +1,15 @@
 // One fence: answered by a lease, or asked for and answered by the replica.
 #include "engine/calls/fences.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hauberk::engine {
+
+using namespace std::chrono_literals;
+
+/// On a longer line, to wait for the round before would cost a caller more than sharing saves.
+constexpr base::duration short_round = 500us;
 
 // The clock is read first: what was committed before this call began is covered by what is published then.
 std::optional<position_t> fences::leased() {
@@ -35,38 +41,55 @@ void fences::publish_lease() {
 
 void fences::ask(answer_t then) {
   std::unique_lock hold(mutex_);
-  const std::uint64_t id = ++newest_;
-  waiting_.emplace(id, std::move(then));
+  gathered_.push_back(std::move(then));
+  if (std::exchange(is_attended_, true)) return;
   hold.unlock();
-  strand_.post([this, id] { hand_on(id); });
+  strand_.post_for_commit([this] { hand_on(); });
 }
 
-void fences::hand_on(std::uint64_t id) {
+// All that have gathered are one question.
+void fences::hand_on() {
+  std::unique_lock hold(mutex_);
+  is_attended_ = !gathered_.empty() && quickest_round_ < short_round;
+  if (gathered_.empty()) return;
+  const std::uint64_t id = ++newest_;
+  if (is_attended_) shared_round_ = id;
+  strand_.now = net::transport::now();  // later than the questions: a lease may answer them
+  asked_.emplace(id, round{std::exchange(gathered_, {}), strand_.now});
+  hold.unlock();
   if (strand_.is_out) return answer(id, error(errc::closed, "this node has left the group"));
   if (!strand_.is_primary)
     return answer(id, error(errc::not_primary, "the quorum was lost before the fence was asked for"));
-  asked_.insert(id);
-  strand_.now = net::transport::now();  // later than the question: a lease may answer it
   strand_.replica->fence(strand_.now, id);
 }
 
-void fences::answer(std::uint64_t id, result<position_t> with) {
-  asked_.erase(id);
+void fences::answer(std::uint64_t id, const result<position_t>& with) {
   std::unique_lock hold(mutex_);
-  const auto told = waiting_.extract(id);
+  const auto told = asked_.extract(id);
+  if (id == shared_round_ && told) is_attended_ = !gathered_.empty();
+  const bool begins_next = id == shared_round_ && told && is_attended_;
   hold.unlock();
-  if (told) told.mapped()(std::move(with));
+  if (!told) return;
+  if (begins_next) strand_.post_for_commit([this] { hand_on(); });
+  if (with) quickest_round_ = std::min(strand_.now - told.mapped().began, quickest_round_ * 17 / 16 + 1us);
+  for (const answer_t& then : told.mapped().callers) then(with);
 }
 
 void fences::fail(const error& why) {
-  for (const std::uint64_t id : std::exchange(asked_, {})) answer(id, why);
+  std::unique_lock hold(mutex_);
+  std::vector<std::uint64_t> open;
+  for (const auto& [id, one] : asked_) open.push_back(id);
+  hold.unlock();
+  for (const std::uint64_t id : open) answer(id, why);
 }
 
 void fences::end() {
   std::unique_lock hold(mutex_);
-  const auto unanswered = std::exchange(waiting_, {});
+  asked_[++newest_].callers = std::exchange(gathered_, {});
+  const auto unanswered = std::exchange(asked_, {});
   hold.unlock();
-  for (const auto& [id, then] : unanswered) then(error(errc::closed, "this node has shut down"));
+  for (const auto& [id, one] : unanswered)
+    for (const answer_t& then : one.callers) then(error(errc::closed, "this node has shut down"));
 }
 
 }  // namespace hauberk::engine

@@ -1,5 +1,5 @@
 // Fences. While a lease lasts, the caller's thread answers them itself. Otherwise the strand
-// asks the replica.
+// asks the replica. Those that come during a short round trip share the next one.
 #pragma once
 
 #include <atomic>
@@ -8,7 +8,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <set>
+#include <vector>
 
 #include "engine/strand.hpp"
 
@@ -34,12 +34,17 @@ class fences {
 
   /// Before anything is sent that follows from it: nobody can hold or elect what is not known here.
   void publish_lease();
-  void answer(std::uint64_t id, result<position_t> with);
+  void answer(std::uint64_t id, const result<position_t>& with);
   /// Answers all that the group was asked for.
   void fail(const error& why);
 
  private:
-  void hand_on(std::uint64_t id);
+  struct round {
+    std::vector<answer_t> callers;
+    base::time_point began;
+  };
+
+  void hand_on();
 
   strand& strand_;
 
@@ -53,10 +58,13 @@ class fences {
   std::uint64_t noted_ = 0;  // the strand's: of these the replica knows
 
   std::mutex mutex_;
-  std::map<std::uint64_t, answer_t> waiting_;  // by number
+  std::vector<answer_t> gathered_;        // for the next round
+  bool is_attended_ = false;              // the strand will look at them without a call
+  std::map<std::uint64_t, round> asked_;  // of the replica, and not answered
   std::uint64_t newest_ = 0;
+  std::uint64_t shared_round_ = 0;  // the next one begins when this has ended
 
-  std::set<std::uint64_t> asked_;  // the strand's: of the replica, and not answered
+  base::duration quickest_round_ = std::chrono::seconds(1);  // the strand's: of late
 };
 
 }  // namespace hauberk::engine

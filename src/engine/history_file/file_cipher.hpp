@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstddef>
+#include <cstring>
 #include <optional>
 #include <span>
 
@@ -17,7 +18,9 @@ struct key_slot {
   std::array<std::byte, sizeof(tls::secret_key::bytes) + tls::sealer::added_bytes + 4> bytes{};
 
   [[nodiscard]] static result<key_slot> of(const tls::secret_key& file_key, const tls::secret_key& user_key);
-  [[nodiscard]] bool is_empty() const { return bytes == key_slot().bytes; }
+  [[nodiscard]] bool is_empty() const {
+    return std::memcmp(bytes.data(), key_slot().bytes.data(), bytes.size()) == 0;
+  }
   [[nodiscard]] bool is_sound() const;
   /// Nothing: it was sealed with another key.
   [[nodiscard]] std::optional<tls::secret_key> open(const tls::secret_key& user_key) const;

@@ -67,6 +67,10 @@ class history_file {
   void hurry();
   /// Takes what was committed since the last time, once that is worth it.
   void feed();
+  /// It is a keeper's, and `feed` would have nothing to write for a log that ends there.
+  [[nodiscard]] bool has_all(position_t upto) const {
+    return kept_.can_claim() && kept_.end.position == upto && !kept_.lacks_note(upto);
+  }
   /// All of it: this node is out of its group.
   void feed_rest();
   /// What somebody else brings, see `past_sink`. What does not go on from the file is brought once more,

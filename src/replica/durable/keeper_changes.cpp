@@ -203,6 +203,12 @@ void keeper_changes::note_absent() {
   }
 }
 
+bool keeper_changes::is_settled() const {
+  const keeper_set& keepers = my_.views.newest->keepers;
+  const bool is_as_wanted = my_.wants_durability(my_.views.newest) ? keepers.is_binding() : !keepers.is_on();
+  return is_as_wanted && !keepers.is_changing && absent_since_.empty();
+}
+
 // A member that has just joined needs a moment to become a keeper, and as leader to be backed. The only
 // keeper must not be gone by then.
 bool keeper_changes::holds_leavers() const {

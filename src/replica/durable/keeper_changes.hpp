@@ -30,6 +30,8 @@ class keeper_changes {
   void note_committed(const keeper_set& keepers);
   /// The same, in each step.
   void note_absent();
+  /// Time alone changes no keeper.
+  [[nodiscard]] bool is_settled() const;
   /// Nobody may leave yet: the keepers have to change first, and that may need its file.
   [[nodiscard]] bool holds_leavers() const;
   /// The next eviction has to wait until no file in a quorum names its member as a keeper: that could not

@@ -6,20 +6,25 @@
 
 namespace hauberk::replica {
 
-void storing::handle(const peer& from, const synced& m) {
+bool storing::handle(const peer& from, const synced& m) {
   word& its = words_[from];
   const bool is_same = its.seat == from.seat && its.history == from.history && its.what.id == m.id;
   // A relayed frame may be overtaken.
   const position_t upto = is_same ? std::max(its.what.upto, m.upto) : m.upto;
+  const bool has_only_grown = is_same && its.what.upto >= my_.views.newest_at;
   its = {from.seat, from.history, {m.id, upto, m.stored, m.first_unsaved}};
   if (from.process == my_.leader() || my_.is_in_current_views({from.process, from.seat}))
     log_.store_upto(m.stored);
+  return !has_only_grown;
 }
 
-void storing::handle_file(file_state now, std::uint64_t answers) {
+bool storing::handle_file(file_state now, std::uint64_t answers) {
+  const synced before = mine();
   file_ = std::move(now);
   answered_ = std::max(answered_, answers);
   if (!file_.id.is_nil() || answers == 0) has_asked_for_id_ = false;
+  const synced after = mine();
+  return after.id != before.id || after.upto < before.upto || before.upto < my_.views.newest_at;
 }
 
 // A file ends in this history only if it has the first view of that. So entries of earlier eras count
@@ -148,7 +153,7 @@ bool storing::are_arbitrators_enough() const {
 void storing::consider_id() {
   if (is_busy() || !my_.seat.is_admitted) return;
   const view& now = *my_.views.committed;
-  const bool is_wanted = now.keepers.is_on() || wants_durability(now.policy.text);
+  const bool is_wanted = now.keepers.is_on() || my_.wants_durability(my_.views.committed);
   if (file_.id.is_nil()) {
     if (is_wanted && !std::exchange(has_asked_for_id_, true)) ask({.does = label_file::step::take_new_id});
   } else if (my_.primary.is_primary() && (!is_wanted || !file_.follows(now))) {
@@ -213,11 +218,10 @@ time_point storing::lease() const {
   return std::min(backed, with_data.value_or(base::never));
 }
 
-// A keeper promises only after its seat has ended (DURABLE 8).
-bool storing::have_echoed(const keeper_set& keepers, std::uint64_t beat) const {
+bool storing::is_quorum_with(const keeper_set& keepers, const peer_choice& counts) const {
   return keepers.agreed([&](const keeper& one) {
     const peer* p = find(one);
-    return is_mine(one) || (p != nullptr && p->echo >= beat);
+    return is_mine(one) || (p != nullptr && counts(*p));
   });
 }
 

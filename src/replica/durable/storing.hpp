@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -17,9 +18,10 @@ class storing {
   storing(const member_state& my, output& out, log_writer& log, file_state& file)
       : my_(my), out_(out), log_(log), file_(file) {}
 
-  void handle(const peer& from, const synced& m);
-  /// See `replica::handle_file`.
-  void handle_file(file_state now, std::uint64_t answers);
+  /// True if it may bear on who the keepers are. Otherwise that file has only grown.
+  [[nodiscard]] bool handle(const peer& from, const synced& m);
+  /// The same for this member's file. See `replica::handle_file`.
+  [[nodiscard]] bool handle_file(file_state now, std::uint64_t answers);
   void note_first_unsaved(position_t position) { first_unsaved_ = position; }
 
   /// The view at `at` is committed.
@@ -52,8 +54,9 @@ class storing {
   [[nodiscard]] position_t safe_without_arbitrators() const;
   /// Until when no quorum of keepers can have promised a later era.
   [[nodiscard]] time_point lease() const;
-  /// A quorum of these keepers had promised no later era when this member sent the beat with that number.
-  [[nodiscard]] bool have_echoed(const keeper_set& keepers, std::uint64_t beat) const;
+  using peer_choice = std::function<bool(const peer&)>;
+  /// This member and those peers speak for a quorum of these keepers.
+  [[nodiscard]] bool is_quorum_with(const keeper_set& keepers, const peer_choice& counts) const;
   /// See `replica::view_for_file`.
   [[nodiscard]] view_ptr view_for_file() const;
   /// What that member's file has for this group; its id is nil if it does not count.

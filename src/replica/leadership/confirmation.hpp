@@ -16,13 +16,14 @@ class confirmation {
       : my_(my), heartbeats_(heartbeats), storing_(storing) {}
 
   /// Begins a round, and returns its number. Later rounds have no lower ones.
-  [[nodiscard]] std::uint64_t begin_round() { return heartbeats_.ask_for_echoes(); }
+  [[nodiscard]] std::uint64_t begin_round();
   /// When that round began, no later epoch than this member's had a leader, and no later era was promised.
   /// That is so only once this epoch has committed an entry.
   [[nodiscard]] bool is_confirmed(std::uint64_t round) const;
 
  private:
-  [[nodiscard]] bool has_quorum(const view& of, std::uint64_t round) const;
+  [[nodiscard]] bool is_enough(const storing::peer_choice& echoes) const;
+  [[nodiscard]] bool has_quorum(const view& of, const storing::peer_choice& echoes) const;
 
   const member_state& my_;
   heartbeats& heartbeats_;

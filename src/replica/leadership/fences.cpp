@@ -98,7 +98,7 @@ void fences::open_round(const uuid& requester, std::uint64_t id) {
   round.is_sure = my_.now < now.until;
   rounds_.push_back(round);
   if (my_.now >= now.renew_from) renew_lease();
-  if (my_.now >= now.until) heartbeats_.beat_soon();
+  if (my_.now >= now.until) (void)heartbeats_.ask_for_echoes();
 }
 
 // Answers are given in the order of the questions: a later one covers no less, and its beat is no older.

@@ -25,8 +25,9 @@ heartbeats::news heartbeats::handle(peer& from, const beat& m, bool is_relayed) 
   from.links = m.links;
   from.is_disk_slow = m.is_disk_slow;
   // Followers beat right after their leader, since a node that hears all beats at once wakes up less often. A
-  // beat out of turn is a question (a fence), and is echoed at once.
-  if (from.process == my_.leader() && my_.is_follower()) {
+  // beat out of turn is a question, and is echoed at once, unless it answers one of mine.
+  const bool is_answer = m.echo > from.echo && from.echo < asks_echo_;
+  if (from.process == my_.leader() && my_.is_follower() && !is_answer) {
     if (my_.now - from.last_beat_at < my_.settings.keepalive_period / 2)
       echo_soon();
     else if (beats_together() && next_turn_ - my_.now < my_.settings.keepalive_period * 5 / 8)
@@ -78,9 +79,13 @@ void heartbeats::count_rival_echoes() {
 }
 
 std::uint64_t heartbeats::ask_for_echoes() {
-  is_due_ = true;
-  asks_echo_ = newest_ + 1;
-  return asks_echo_;
+  beat_soon();
+  return asks_echo_ = newest_ + 1;
+}
+
+std::uint64_t heartbeats::ask_leader_for_echo() {
+  echo_soon();
+  return asks_echo_ = newest_ + 1;
 }
 
 void heartbeats::beat_all() {

@@ -52,6 +52,7 @@ class heartbeats {
   void beat_soon() { is_due_ = true; }
   /// The same, and all are asked to echo at once. Returns a number that no earlier beat has reached.
   [[nodiscard]] std::uint64_t ask_for_echoes();
+  [[nodiscard]] std::uint64_t ask_leader_for_echo();
   /// Beats to the leader with the next flush, since it waits for my echo.
   void echo_soon() { is_echo_due_ = true; }
   void beat_what_is_due();

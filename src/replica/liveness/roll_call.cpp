@@ -27,8 +27,7 @@ bool roll_call::is_answered(const view& next) {
   call_.is_wanted = true;
   if (is_quorum(*my_.views.newest, who, my_.epoch_dead) && is_quorum(next, who, my_.epoch_dead)) return true;
   if (call_.beat == 0 || my_.now >= call_.at + my_.settings.suspect_timeout) {
-    call_ = {heartbeats_.newest() + 1, my_.now, true};
-    heartbeats_.beat_soon();
+    call_ = {heartbeats_.ask_for_echoes(), my_.now, true};
   }
   return false;
 }

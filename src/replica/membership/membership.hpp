@@ -46,9 +46,10 @@ class membership {
   /// Nothing is ordered, so that all in the log gets committed before the next view.
   [[nodiscard]] bool is_draining() const { return my_.is_leader() && is_draining_; }
   void forget_epoch() { is_draining_ = false; }
+  /// False: the next view would be like the newest.
+  [[nodiscard]] bool is_view_due() const;
 
  private:
-  [[nodiscard]] bool is_view_due() const;
   [[nodiscard]] std::optional<view> wanted_view();
   [[nodiscard]] view next_view();
   bool attempt(view& next, const std::function<void(view&)>& step);

@@ -36,6 +36,7 @@ class requests {
   void ask_again();
   /// Sends those that are new, or have had no answer for a while.
   void send_due();
+  [[nodiscard]] bool is_idle() const { return asked_.empty() && changes().empty() && proposals().empty(); }
 
   // As leader. Each queue has the oldest first.
   /// Of members and bans; one view for each.

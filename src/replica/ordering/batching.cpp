@@ -6,6 +6,7 @@
 #include <array>
 #include <chrono>
 #include <span>
+#include <utility>
 
 #include "base/limits.hpp"
 
@@ -19,26 +20,39 @@ constexpr position_t batch_entries_max = 64;
 constexpr std::uint64_t batch_bytes_max = 32U << 10U;
 /// The load is measured over the time of so many, so a few messages in a row never wait.
 constexpr position_t measured_batches = 20;
+/// How long the news that entries are stored may wait, in a group without batches.
+constexpr duration news_delay = std::chrono::milliseconds(5);
+/// How long an order may wait for the sync of the one before.
+constexpr duration order_delay = std::chrono::milliseconds(2);
 }  // namespace
 
 void batching::release() {
   if (due_ == base::never) return;
   due_ = base::never;
-  is_deferred_ = false;
+  is_deferred_ = is_order_deferred_ = false;
   for (const auto& [process, p] : my_.peers)
     listeners_[p].is_deferred = listeners_[p].is_news_deferred = false;
 }
 
 void batching::choose(bool is_interrupted) {
+  if (std::exchange(ordered_upto_, my_.log.end()) != my_.log.end()) ordered_at_ = my_.now;
   is_on_ = is_busy() && is_steady() && !is_interrupted;
-  if (is_on_ && my_.is_leader()) choose_followers();
-  is_deferred_ = is_on_ && my_.is_follower() && may_delivery_wait();
+  if (is_on_ && my_.is_leader()) {
+    if (has_batches()) choose_followers();
+    choose_news();
+  }
+  is_deferred_ = is_on_ && has_batches() && my_.is_follower() && may_delivery_wait();
   if (!is_deferred_) delivered_upto_ = my_.progress.released();
+}
+
+duration batching::delay() const {
+  const bool tells_what_is_stored = my_.is_leader() && my_.progress.is_durable();
+  return has_batches() || !tells_what_is_stored ? my_.settings.batch_delay : news_delay;
 }
 
 // With fewer messages a batch would mostly be one, and only wait for its timer.
 bool batching::is_busy() {
-  const duration apart = my_.settings.batch_delay / 2;
+  const duration apart = delay() / 2;
   if (apart == duration{}) return false;
   if (const auto batches = static_cast<position_t>((my_.now - load_.since) / apart);
       batches >= measured_batches)
@@ -61,7 +75,6 @@ void batching::choose_followers() {
     listener* is;
     const member* as;
     position_t next;
-    bool has_news;
   };
   std::array<follower, base::limits::members_max> all;
   std::size_t count = 0;
@@ -71,7 +84,7 @@ void batching::choose_followers() {
     const peer* p = my_.find_peer(m.seat.process);
     if (p != nullptr && p->seat == m.seat.number && followers_.next_order(*p) != 0 && p->is_up &&
         p->via.is_nil())
-      all[count++] = {&listeners_[*p], &m, followers_.next_order(*p), storing_.has_news_for(*p)};
+      all[count++] = {&listeners_[*p], &m, followers_.next_order(*p)};
   }
   const std::span followers = std::span(all).first(count);
   std::ranges::sort(followers, [](const follower& a, const follower& b) {
@@ -84,19 +97,36 @@ void batching::choose_followers() {
     return std::ranges::any_of(followers.first(chosen),
                                [&](const follower& f) { return f.as->name == one.name; });
   };
-  for (const auto& [p, as, next, has_news] : followers) {
+  for (const auto& [p, as, next] : followers) {
     const bool is_needed =
         (as->weight != 0 && !quick.is_quorum()) || (keepers.names(as->name) && !keepers.agreed(is_quick));
     quick.count(*as);
     ++chosen;
     p->is_awaited_keeper = is_needed && keepers.is_on();
     if (next <= my_.log.end())
-      p->is_news_deferred = p->is_deferred =
-          defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
-    else if (has_news)
-      p->is_news_deferred = defer(true, p->batch_at, p->active_at);
+      p->is_deferred = defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
   }
   release_forwarders();
+}
+
+// It goes with the next order. A writer may be waiting to answer what it gets, so it is told at once, unless
+// more news is to follow, or its own entry is the last: it counts by itself when that is stored.
+void batching::choose_news() {
+  for (const auto& [process, p] : my_.peers) {
+    const position_t next = followers_.next_order(p);
+    if (next == 0 || !p.is_up || !p.via.is_nil()) continue;
+    listener& its = listeners_[p];
+    if (next <= my_.log.end()) {
+      its.is_news_deferred = its.is_deferred;
+      if (!has_batches()) its.batch_at = my_.now;
+    } else if (storing_.has_news_for(p)) {
+      const sender* s = my_.senders.find({process, p.seat});
+      const bool is_last_own = s != nullptr && s->ordered_at == my_.log.end();
+      const bool may_writer_wait =
+          !p.lacks_a_link && (is_last_own || my_.progress.released() < my_.log.end());
+      its.is_news_deferred = defer(true, its.batch_at, may_writer_wait ? its.read_at : its.active_at);
+    }
+  }
 }
 
 // A member that gets the order now needs the payloads, too.
@@ -108,11 +138,25 @@ void batching::release_forwarders() {
   }
 }
 
+// The files are syncing the last order, and could begin with the next only after that. So it waits, and
+// takes along what comes meanwhile, until this leader's file or a quorum is done.
+bool batching::defer_order() {
+  if (!is_on_ || !my_.progress.is_durable()) return false;
+  const position_t first = my_.progress.released() + 1;
+  const bool is_syncing = first <= my_.log.end() && storing_.awaits_sync();
+  const bool is_sent = ordered_upto_ == my_.log.end() && ordered_at_ != my_.now;
+  const std::uint64_t waiting = my_.pooled_bytes();
+  is_order_deferred_ = is_syncing && is_sent && my_.now < ordered_at_ + order_delay && waiting != 0 &&
+                       waiting < batch_bytes_max && is_little(first, my_.log.end());
+  if (is_order_deferred_) due_ = std::min(due_, ordered_at_ + order_delay);
+  return is_order_deferred_;
+}
+
 bool batching::defer_commit(const peer& p) {
   listener& its = listeners_[p];
   const bool gets_batch = its.batch_at == my_.now;
-  return is_on_ && my_.is_leader() && !its.is_awaited_keeper && !gets_batch && !p.lacks_a_link &&
-         defer(true, its.batch_at, its.active_at);
+  return is_on_ && has_batches() && my_.is_leader() && !its.is_awaited_keeper && !gets_batch &&
+         !p.lacks_a_link && defer(true, its.batch_at, its.active_at);
 }
 
 // What waits here must not look like a slow application.
@@ -128,12 +172,11 @@ bool batching::may_delivery_wait() {
 // From half of the delay on a batch leaves with whatever comes next, so a steady load does not wait for a
 // timer.
 bool batching::defer(bool may_wait, time_point& batch_at, time_point active_at) {
-  const duration delay = my_.settings.batch_delay;
-  if (!may_wait || my_.now >= batch_at + delay / 2 || my_.now < active_at + active_for) {
+  if (!may_wait || my_.now >= batch_at + delay() / 2 || my_.now < active_at + active_for) {
     batch_at = my_.now;
     return false;
   }
-  due_ = std::min(due_, batch_at + delay);
+  due_ = std::min(due_, batch_at + delay());
   return true;
 }
 

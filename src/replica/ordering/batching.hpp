@@ -1,6 +1,7 @@
 // Under load small messages reach those in batches that nobody waits for, since to wake a thread costs more
 // than what it then does with one message. A leader sends at once only to a quorum and to members that are
-// active; a follower that is not active delivers in batches.
+// active; a follower that is not active delivers in batches. Also without batches, the news that entries are
+// stored then waits for the next order.
 #pragma once
 
 #include <algorithm>
@@ -28,10 +29,15 @@ class batching {
   void note_active() { active_at_ = my_.now; }
   /// The same for that member.
   void note_active(const peer& p) { listeners_[p].active_at = my_.now; }
+  /// It has fenced, so it also waits to hear what is stored.
+  void note_reader(const peer& p) { listeners_[p].active_at = listeners_[p].read_at = my_.now; }
   /// As leader: it has held `upto` before that was committed; in a durable group, synced it before it was
   /// stored.
   void note_helped(const peer& p, position_t upto) { listeners_[p].helped_upto = upto; }
 
+  /// As leader: whether the broadcasts that are here wait for the next order.
+  [[nodiscard]] bool defer_order();
+  [[nodiscard]] bool is_order_deferred() const { return is_order_deferred_; }
   /// As leader: it is sent nothing now.
   [[nodiscard]] bool is_deferred(const peer& p) const { return listeners_[p].is_deferred; }
   /// As leader: it hears what is stored together with its next entries.
@@ -50,13 +56,17 @@ class batching {
     bool is_awaited_keeper = false;  ///< it writes to its file only what it knows to be committed
     time_point batch_at{};           ///< when it was last sent some
     time_point active_at{};          ///< when it last broadcast or fenced
+    time_point read_at{};            ///< when it last fenced
     position_t helped_upto = 0;
   };
 
+  [[nodiscard]] bool has_batches() const { return my_.settings.batch_delay != duration{}; }
+  [[nodiscard]] duration delay() const;
   [[nodiscard]] bool is_busy();
   [[nodiscard]] bool is_steady() const;
   void choose_followers();
   void release_forwarders();
+  void choose_news();
   [[nodiscard]] bool may_delivery_wait();
   [[nodiscard]] bool is_little(position_t first, position_t last) const;
   /// Whether what has gathered since the batch at `batch_at` waits on. If not, that is now.
@@ -75,6 +85,11 @@ class batching {
     position_t from = 0;   ///< what was committed then
     bool is_high = false;  ///< before that
   } load_;
+
+  // Of this leader's orders.
+  bool is_order_deferred_ = false;
+  position_t ordered_upto_ = 0;
+  time_point ordered_at_{};
 
   // Of this member's application.
   bool is_deferred_ = false;
