@@ -68,6 +68,9 @@ hauberk_edited_often(hauberk_replica hauberk_engine)
 hauberk_optimise_less(-O1 hauberk_startup hauberk_authority hauberk_inspection)
 
 hauberk_library()
+if(PROJECT_IS_TOP_LEVEL)
+  include(cmake/profile.cmake)
+endif()
 include(cmake/install.cmake)
 
 if(HAUBERK_TOOL OR HAUBERK_WSREP)

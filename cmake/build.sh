@@ -18,7 +18,7 @@ while [ $# -gt 0 ] && [ "$1" != -- ]; do arguments+=("$1"); shift; done
 parts=()
 for target in "${@:-all}"; do
   case $target in
-    hauberk_static | hauberk_shared) parts+=(library) ;;
+    hauberk_static | hauberk_shared | hauberk_training) parts+=(library) ;;
     hauberk_tool | replicated_map | shared_folder) parts+=(tool) ;;
     table_store) parts+=(tool libsqlite3-dev) ;;
     hauberk_wsrep) parts+=(provider) ;;
@@ -31,6 +31,7 @@ cmake/install-deps.sh --only "${parts[@]}"
 
 # A part whose packages are missing is left out of this build. The preset turns it on again in a later one.
 settings=("-DHAUBERK_WERROR=${HAUBERK_WERROR:-OFF}")  # ON in .ci/run and tests/nightly.sh
+settings+=(-DHAUBERK_PROFILE=)  # one of cmake/optimised.sh fits only the sources that it was made from
 for part in tool bench tests; do
   [ -z "$(missing_packages $part)" ] || settings+=("-DHAUBERK_${part^^}=OFF")
 done

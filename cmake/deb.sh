@@ -10,7 +10,7 @@ cmake/reference.sh build/debian/reference
 
 # Debian's flags that harden a program. Optimisation stays that of our release build.
 export DEB_BUILD_MAINT_OPTIONS="hardening=+all reproducible=-all" DEB_CXXFLAGS_STRIP="-g -O2"
-cmake/build.sh debian -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF \
+cmake/optimised.sh debian -DHAUBERK_TESTS=OFF -DHAUBERK_BENCH=OFF \
   -DCMAKE_INSTALL_PREFIX=/usr -DHAUBERK_PROVIDER_DIR=lib/hauberk \
   -DCMAKE_CXX_FLAGS="$(dpkg-buildflags --get CPPFLAGS) $(dpkg-buildflags --get CXXFLAGS)" \
   -DCMAKE_{EXE,SHARED,MODULE}_LINKER_FLAGS="$(dpkg-buildflags --get LDFLAGS)" \

@@ -17,8 +17,9 @@ grep -qx VERSION_CODENAME=bookworm /etc/os-release ||
 
 build=$PWD/build/portable-$machine
 triplet=$machine-linux-gnu prefix=$build/libraries
-packages=(tool provider git python3 rpm autoconf automake libtool make nasm) cross=()
+packages=(tool provider git python3 rpm autoconf automake libtool make nasm) cross=() builder=cmake/optimised.sh
 if [ "$machine" != "$(uname -m)" ]; then
+  builder=cmake/build.sh  # an emulator would be too slow for the training
   packages+=("g++-${triplet//_/-}" qemu-user)
   cross=(-DCMAKE_SYSTEM_NAME=Linux "-DCMAKE_SYSTEM_PROCESSOR=$machine" "-DCMAKE_CROSSCOMPILING_EMULATOR=$build/run")
 fi
@@ -37,7 +38,7 @@ fi
 
 # libgcc_s stays shared. glibc itself needs it, and a second unwinder would not understand the frames of the server's.
 linking="$(dpkg-buildflags --get LDFLAGS) -static-libstdc++ -Wl,--exclude-libs,ALL -Wl,--as-needed"
-PKG_CONFIG_PATH=$prefix/lib/pkgconfig cmake/build.sh "portable-$machine" "${cross[@]}" \
+PKG_CONFIG_PATH=$prefix/lib/pkgconfig $builder "portable-$machine" "${cross[@]}" \
   -DCMAKE_C_COMPILER="$triplet-gcc" -DCMAKE_CXX_COMPILER="$triplet-g++" -DCMAKE_CXX_FLAGS="$flags" \
   -DCMAKE_{EXE,MODULE}_LINKER_FLAGS="$linking" -DCMAKE_CXX_STANDARD_LIBRARIES="$prefix/lib/arc4random.o" \
   -DCMAKE_PREFIX_PATH="$prefix;$prefix/usr" -DOPENSSL_ROOT_DIR="$prefix/usr" \
