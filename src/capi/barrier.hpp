@@ -11,6 +11,7 @@
 #include <string>
 #include <string_view>
 #include <system_error>
+#include <type_traits>
 #include <utility>
 
 #include "hauberk/hauberk.h"
@@ -18,7 +19,7 @@
 
 namespace hauberk::capi {
 
-/// A mistake of the caller, thrown to the barrier.
+/// A mistake of the caller, or another failure with its code, thrown to the barrier.
 struct misuse {
   std::string words;
   int code = HAUBERK_MISUSE;
@@ -28,11 +29,16 @@ struct misuse {
 /// Writes both, as much of `words` as there is room for, and returns `code`.
 int report(hauberk_error* into, int code, std::string_view words) noexcept;
 
-/// Runs `call`, which answers with a code that it has reported.
+/// Runs `call`, which answers with a code that it has reported. One that returns nothing has succeeded.
 template <typename Call>
 int guarded(hauberk_error* into, Call call) noexcept {
   try {
-    return call();
+    if constexpr (std::is_void_v<decltype(call())>) {
+      call();
+      return report(into, HAUBERK_OK, {});
+    } else {
+      return call();
+    }
   } catch (const misuse& mistake) {
     return report(into, mistake.code, mistake.words);
   } catch (const std::bad_alloc&) {
@@ -56,6 +62,13 @@ int report(hauberk_error* into, const result<Value>& end, Place* to) noexcept {
   if (!end) return report(into, end.error());
   if (to != nullptr) *to = *end;
   return report(into, HAUBERK_OK, {});
+}
+
+/// The value; an error is thrown to the barrier.
+template <typename Value>
+Value must(result<Value> end) {
+  if (!end) throw misuse{end.error().text, code_of(end.error().code)};
+  return std::move(*end);
 }
 
 /// Where a call writes to; zero until it has something.

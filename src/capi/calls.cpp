@@ -63,16 +63,13 @@ int hauberk_join(const char* options, const hauberk_position* recovered, const h
   return guarded(error, [&] {
     hauberk_group*& to = place(group, "group");
     hooks::refuse_call_from_within();
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
+    const hauberk::config parsed = config_of(options);
     const auto functions = std::make_shared<hooks>(complete(host));
     ledger::here().remember(functions);
-    auto seat = hauberk::group::join(*parsed, recovered_from(recovered), hooks::as_host(functions),
-                                     hooks::as_replay(functions));
-    if (!seat) return report(error, seat.error());
-    to = ledger::here().open(std::make_shared<stay>(std::move(*seat), functions));
+    auto seat = must(hauberk::group::join(parsed, recovered_from(recovered), hooks::as_host(functions),
+                                          hooks::as_replay(functions)));
+    to = ledger::here().open(std::make_shared<stay>(std::move(seat), functions));
     end_groups_at_exit();
-    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -81,18 +78,16 @@ int hauberk_prepare(const char* options, const hauberk_host* host, void (*work)(
   return guarded(error, [&] {
     expect_function(work, "work");
     hooks::refuse_call_from_within();
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
+    const hauberk::config parsed = config_of(options);
     const auto functions = std::make_shared<hooks>(complete(host));
     ledger::here().remember(functions);
-    return report(error, hauberk::group::prepare(*parsed, hooks::as_host(functions), [&] { work(context); }));
+    return report(error, hauberk::group::prepare(parsed, hooks::as_host(functions), [&] { work(context); }));
   });
 }
 
 int hauberk_interrupt(const void* context) {
   return guarded(nullptr, [&] {
     for (const auto& host : ledger::here().hosts_of(context)) host->interrupt();
-    return HAUBERK_OK;
   });
 }
 
@@ -160,10 +155,7 @@ int hauberk_report_task(hauberk_group* group, const char* task, int is_finished,
 }
 
 int hauberk_close(hauberk_group* group) {
-  return guarded(nullptr, [&] {
-    stay::close(ledger::here().take(group)).wait();
-    return HAUBERK_OK;
-  });
+  return guarded(nullptr, [&] { stay::close(ledger::here().take(group)).wait(); });
 }
 
 int hauberk_broadcast(hauberk_group* group, const void* payload, size_t size, uint64_t* ticket,
@@ -260,7 +252,6 @@ int hauberk_hold(hauberk_group* group, const void** held, hauberk_error* error) 
     const std::shared_ptr<const void> owner = (*here)->hold();
     if (!owner) throw misuse{"the last event from hauberk_receive was no message"};
     to = ledger::here().lend(owner.get(), owner);
-    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -270,7 +261,6 @@ int hauberk_get_applied(hauberk_group* group, hauberk_position* applied, hauberk
     const auto here = ledger::here().find(group);
     const hauberk::recovered_position at = (*here)->applied();
     to = {here->name_of(at.history), at.position};
-    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -351,21 +341,12 @@ int hauberk_reload(hauberk_group* group, int64_t timeout, hauberk_error* error) 
 }
 
 int hauberk_get_option_now(hauberk_group* group, const char* key, const char** value, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(value, "value");
-    const auto found = (*ledger::here().find(group))->get_option(text(key, "key"));
-    if (!found) return report(error, found.error());
-    lend(to, *found);
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(value, "value", error,
+                   [&] { return must((*ledger::here().find(group))->get_option(text(key, "key"))); });
 }
 
 int hauberk_get_options_now(hauberk_group* group, const char** options, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(options, "options");
-    lend(to, (*ledger::here().find(group))->options());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(options, "options", error, [&] { return (*ledger::here().find(group))->options(); });
 }
 
 int hauberk_change_policy(hauberk_group* group, const char* options, int is_trial, int64_t timeout,
@@ -373,10 +354,9 @@ int hauberk_change_policy(hauberk_group* group, const char* options, int is_tria
   return guarded(error, [&] {
     if (answer != nullptr) *answer = nullptr;
     const auto here = ledger::here().find(group);
-    const auto end = (*here)->change_policy(text(options, "options"), is_trial != 0, patience(timeout));
-    if (!end) return report(error, end.error());
-    if (answer != nullptr) lend(*answer, *end);
-    return report(error, HAUBERK_OK, {});
+    const std::string end =
+        must((*here)->change_policy(text(options, "options"), is_trial != 0, patience(timeout)));
+    if (answer != nullptr) lend(*answer, end);
   });
 }
 
@@ -384,9 +364,8 @@ int hauberk_get_view(hauberk_group* group, const hauberk_view** view, hauberk_er
   return guarded(error, [&] {
     const hauberk_view*& to = place(view, "view");
     auto now = (*ledger::here().find(group))->current_view();
-    if (!now) return report(error, HAUBERK_NOT_PRIMARY, "no view was received yet");
+    if (!now) throw misuse{"no view was received yet", HAUBERK_NOT_PRIMARY};
     lend<told_view>(to, std::move(*now));
-    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -394,23 +373,15 @@ int hauberk_get_links(hauberk_group* group, const hauberk_links** links, hauberk
   return guarded(error, [&] {
     const hauberk_links*& to = place(links, "links");
     lend<told_links>(to, (*ledger::here().find(group))->links());
-    return report(error, HAUBERK_OK, {});
   });
 }
 
 int hauberk_get_prometheus(hauberk_group* group, const char** text, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(text, "text");
-    lend(to, (*ledger::here().find(group))->prometheus());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(text, "text", error, [&] { return (*ledger::here().find(group))->prometheus(); });
 }
 
 int hauberk_get_port(hauberk_group* group, uint16_t* port, hauberk_error* error) {
-  return guarded(error, [&] {
-    place(port, "port") = (*ledger::here().find(group))->port();
-    return report(error, HAUBERK_OK, {});
-  });
+  return guarded(error, [&] { place(port, "port") = (*ledger::here().find(group))->port(); });
 }
 
 int hauberk_free(const void* what) {

@@ -18,6 +18,8 @@ inline std::span<const std::byte> bytes(const void* data, std::size_t size) {
   return {static_cast<const std::byte*>(data), size};
 }
 
+inline config config_of(const char* options) { return must(config::parse(text(options, "options"))); }
+
 /// A function that the caller has to give.
 template <typename Function>
 void expect_function(Function* given, const char* name) {
@@ -39,6 +41,15 @@ void lend(const Face*& to, From from) {
 inline void lend(const char*& to, std::string words) {
   const auto made = std::make_shared<const std::string>(std::move(words));
   to = ledger::here().lend(made->c_str(), made);
+}
+
+/// For a call that gives the text `ask()` to the caller, at its argument `name`.
+template <typename Ask>
+int lend_text(const char** to, const char* name, hauberk_error* error, Ask ask) noexcept {
+  return guarded(error, [&] {
+    const char*& text_here = place(to, name);
+    lend(text_here, ask());
+  });
 }
 
 }  // namespace hauberk::capi

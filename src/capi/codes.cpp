@@ -1,7 +1,6 @@
 // The codes of the C face, which never change, and what the C++ face calls them.
 #include <algorithm>
 #include <array>
-#include <cstring>
 #include <optional>
 
 #include "capi/barrier.hpp"

@@ -22,7 +22,6 @@ int hauberk_get_metrics(hauberk_group* group, hauberk_metrics* metrics, hauberk_
     hauberk::fill_c_struct((*ledger::here().find(group))->metrics(), now);
     now.struct_size = size;
     std::memcpy(metrics, &now, std::min(size, sizeof now));
-    return report(error, HAUBERK_OK, {});
   });
 }
 

@@ -12,45 +12,28 @@ using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the cal
 int hauberk_get_option(const char* options, const char* key, const char** value, hauberk_error* error) {
   return guarded(error, [&] {
     const char*& to = place(value, "value");
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
-    const auto found = parsed->get(text(key, "key"));
-    if (!found) return report(error, found.error());
-    lend(to, *found);
-    return report(error, HAUBERK_OK, {});
+    const hauberk::config parsed = config_of(options);
+    lend(to, must(parsed.get(text(key, "key"))));
   });
 }
 
 int hauberk_load_options(const char* file, const char** options, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(options, "options");
-    const auto read = hauberk::config::load(text(file, "file"));
-    if (!read) return report(error, read.error());
-    lend(to, read->given());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(options, "options", error,
+                   [&] { return must(hauberk::config::load(text(file, "file"))).given(); });
 }
 
 int hauberk_get_notes(const char* options, const char** notes, hauberk_error* error) {
   return guarded(error, [&] {
     const char*& to = place(notes, "notes");
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
+    const hauberk::config parsed = config_of(options);
     std::string lines;
-    for (const std::string& one : parsed->notes()) lines += one + '\n';
+    for (const std::string& one : parsed.notes()) lines += one + '\n';
     lend(to, std::move(lines));
-    return report(error, HAUBERK_OK, {});
   });
 }
 
 int hauberk_get_options(const char* options, const char** all, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(all, "all");
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
-    lend(to, parsed->text());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(all, "all", error, [&] { return config_of(options).text(); });
 }
 
 static_assert(static_cast<int>(hauberk::option_type::text) == HAUBERK_TEXT &&

@@ -68,17 +68,13 @@ int open_service(decltype(&hauberk::service::start) start, const char* options,
   return guarded(error, [&] {
     hauberk_service*& to = place(service, "service");
     hooks::refuse_call_from_within();
-    const auto parsed = hauberk::config::parse(text(options, "options"));
-    if (!parsed) return report(error, parsed.error());
+    const hauberk::config parsed = config_of(options);
     const auto held = std::make_shared<held_service>(state, host);
     ledger::here().remember(held->host);
     hauberk::host of_program = hooks::as_host(held->host);
     if (hooks::as_replay(held->host)) warn_of_replay(of_program);
-    auto started = start(*parsed, *held->state, std::move(of_program));
-    if (!started) return report(error, started.error());
-    held->member = std::move(*started);
+    held->member = must(start(parsed, *held->state, std::move(of_program)));
     to = ledger::here().open(held);
-    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -263,18 +259,13 @@ int hauberk_service_get_view(hauberk_service* service, const hauberk_view** view
   return guarded(error, [&] {
     const hauberk_view*& to = place(view, "view");
     auto now = ledger::here().find(service)->member->current_view();
-    if (!now) return report(error, HAUBERK_NOT_PRIMARY, "this member is in no group now");
+    if (!now) throw misuse{"this member is in no group now", HAUBERK_NOT_PRIMARY};
     lend<told_view>(to, std::move(*now));
-    return report(error, HAUBERK_OK, {});
   });
 }
 
 int hauberk_service_get_prometheus(hauberk_service* service, const char** text, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(text, "text");
-    lend(to, ledger::here().find(service)->member->prometheus());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(text, "text", error, [&] { return ledger::here().find(service)->member->prometheus(); });
 }
 
 int hauberk_service_set_options(hauberk_service* service, const char* options, int64_t timeout,

@@ -16,12 +16,10 @@ int hauberk_open_stream(hauberk_group* group, const char* member, const char* pu
   return guarded(error, [&] {
     hauberk_stream*& to = place(stream, "stream");
     const auto here = ledger::here().find(group);
-    auto made = (*here)->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout));
-    if (!made) return report(error, made.error());
-    const auto held = std::make_shared<held_stream>(std::move(*made));
+    const auto held = std::make_shared<held_stream>(
+        must((*here)->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout))));
     held->is_used = true;
     to = ledger::here().open(held);
-    return report(error, HAUBERK_OK, {});
   });
 }
 
@@ -49,19 +47,11 @@ int hauberk_stream_finish(hauberk_stream* stream, int64_t wait, hauberk_error* e
 }
 
 int hauberk_stream_get_peer(hauberk_stream* stream, const char** name, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(name, "name");
-    lend(to, ledger::here().find(stream)->bytes.peer());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(name, "name", error, [&] { return ledger::here().find(stream)->bytes.peer(); });
 }
 
 int hauberk_stream_get_purpose(hauberk_stream* stream, const char** purpose, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(purpose, "purpose");
-    lend(to, ledger::here().find(stream)->bytes.purpose());
-    return report(error, HAUBERK_OK, {});
-  });
+  return lend_text(purpose, "purpose", error, [&] { return ledger::here().find(stream)->bytes.purpose(); });
 }
 
 int hauberk_stream_write_some(hauberk_stream* stream, const void* data, size_t size, size_t* count,
@@ -88,20 +78,15 @@ int hauberk_stream_call_when(hauberk_stream* stream, int wait, void (*then)(void
       const within_function here_now;
       then(context);
     });
-    return report(error, HAUBERK_OK, {});
   });
 }
 
 int hauberk_stream_set_rate(hauberk_stream* stream, uint64_t bytes_per_second) {
-  return guarded(nullptr, [&] {
-    ledger::here().find(stream)->bytes.set_rate(bytes_per_second);
-    return HAUBERK_OK;
-  });
+  return guarded(nullptr, [&] { ledger::here().find(stream)->bytes.set_rate(bytes_per_second); });
 }
 
 int hauberk_stream_close(hauberk_stream* stream, const char* why) {
   return guarded(nullptr, [&] {
     ledger::here().take(stream)->bytes.close(why == nullptr ? std::string_view() : std::string_view(why));
-    return HAUBERK_OK;
   });
 }

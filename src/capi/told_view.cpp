@@ -1,6 +1,5 @@
 #include "capi/told_view.hpp"
 
-#include <string>
 #include <utility>
 
 namespace hauberk::capi {
