@@ -9,7 +9,6 @@
 #include <memory>
 #include <mutex>
 #include <string>
-#include <utility>
 
 #include "api/guarded.hpp"
 #include "engine/calls/waiting.hpp"
@@ -43,18 +42,18 @@ class ends {
  public:
   void begin() {
     const std::lock_guard hold(mutex_);
-    ++open_;
+    ++now_.open;
   }
   void withdraw() {
     const std::lock_guard hold(mutex_);
-    --open_;
+    --now_.open;
   }
   void end(const engine::outcome_item& how) {
     const std::lock_guard hold(mutex_);
-    --open_;
-    ++ended_;
-    is_whole_ = is_whole_ && how.result == replica::outcome::committed;
-    newest_ = std::max(newest_, how.position);
+    --now_.open;
+    ++now_.ended;
+    now_.is_whole = now_.is_whole && how.result == replica::outcome::committed;
+    now_.newest = std::max(now_.newest, how.position);
     changed_.notify_all();
   }
 
@@ -65,20 +64,18 @@ class ends {
   };
   [[nodiscard]] state now() {
     const std::lock_guard hold(mutex_);
-    return {open_, ended_, is_whole_, newest_};
+    return now_;
   }
   /// Until another one has ended since `before`, or for a moment.
   void wait(const state& before) {
     std::unique_lock hold(mutex_);
-    (void)engine::wait_at_most(changed_, hold, slice, [&] { return ended_ != before.ended; });
+    (void)engine::wait_at_most(changed_, hold, slice, [&] { return now_.ended != before.ended; });
   }
 
  private:
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::uint64_t open_ = 0, ended_ = 0;
-  bool is_whole_ = true;
-  position_t newest_ = 0;
+  state now_;
 };
 
 error broken() {

@@ -2,9 +2,6 @@
 #include "hauberk/group.hpp"
 
 #include <algorithm>
-#include <array>
-#include <cstdio>
-#include <ctime>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -16,7 +13,6 @@
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
 #include "api/metrics/metrics.hpp"
-#include "api/options/live_options.hpp"
 #include "api/options/values.hpp"
 #include "api/stream.hpp"
 #include "base/limits.hpp"
@@ -78,8 +74,7 @@ result<ticket_t> group::broadcast(std::span<const std::byte> payload) {
 }
 
 result<ticket_t> group::broadcast(std::span<const std::span<const std::byte>> payloads) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] {
+  return guarded(impl_, [&] {
     // One that is too large is refused by its size, before anybody looks at its bytes.
     const std::uint64_t most = impl_->inside().payload_bytes_max();
     const auto is_ours = [&](std::span<const std::byte> one) {
@@ -97,13 +92,11 @@ result<ticket_t> group::broadcast(std::span<const std::span<const std::byte>> pa
 
 result<ticket_t> group::broadcast_gathered(std::span<const std::span<const std::byte>> parts,
                                            cookie_t cookie) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->broadcast_gathered(parts, cookie, false); });
+  return guarded(impl_, [&] { return impl_->broadcast_gathered(parts, cookie, false); });
 }
 
 result<ticket_t> group::broadcast_urgent(std::span<const std::byte> payload, cookie_t cookie) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->broadcast_gathered({&payload, 1}, cookie, true); });
+  return guarded(impl_, [&] { return impl_->broadcast_gathered({&payload, 1}, cookie, true); });
 }
 
 result<position_t> group::broadcast_from(const payload_source& source, std::chrono::milliseconds timeout) {
@@ -244,8 +237,7 @@ result<void> group::set_options(std::string_view options, std::chrono::milliseco
 }
 
 result<std::string> group::get_option(std::string_view key) const {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->settled.get(key, impl_->inside()); });
+  return guarded(impl_, [&] { return impl_->settled.get(key, impl_->inside()); });
 }
 
 std::string group::options() const {
@@ -257,8 +249,9 @@ void group::isolate() noexcept {
 }
 
 result<void> group::reconnect() {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->settled.change({{"gmcast.isolate", "0"}}, impl_->inside(), {}); });
+  return guarded(impl_, [&] {
+    return impl_->settled.change({{"gmcast.isolate", "0"}}, impl_->inside(), {});
+  });
 }
 
 result<void> group::saved(position_t position) {
@@ -269,8 +262,7 @@ result<void> group::saved(position_t position) {
 }
 
 result<void> group::watch_progress(std::function<application_progress()> ask) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] {
+  return guarded(impl_, [&] {
     return impl_->inside().watch_progress(guard(impl_, "the function for watch_progress", std::move(ask)));
   });
 }
@@ -278,23 +270,19 @@ result<void> group::watch_progress(std::function<application_progress()> ask) {
 result<void> group::save_left_out(position_t first) { return save_left_out(first, ~position_t{0}); }
 
 result<void> group::save_left_out(position_t first, position_t last) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().save_left_out(first, last); });
+  return guarded(impl_, [&] { return impl_->inside().save_left_out(first, last); });
 }
 
 result<void> group::report_problem(std::string_view text) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().report_problem(std::string(text)); });
+  return guarded(impl_, [&] { return impl_->inside().report_problem(std::string(text)); });
 }
 
 result<void> group::report_task(std::string_view text, bool is_finished) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().report_task(text, is_finished); });
+  return guarded(impl_, [&] { return impl_->inside().report_task(text, is_finished); });
 }
 
 result<void> group::set_desynced(bool is_desynced) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().set_desynced(is_desynced); });
+  return guarded(impl_, [&] { return impl_->inside().set_desynced(is_desynced); });
 }
 
 result<void> group::reload(std::chrono::milliseconds timeout) {
@@ -327,8 +315,7 @@ void group::call_when_primary(std::function<void()> then) noexcept {
 
 result<ticket_t> group::broadcast(std::span<const std::byte> payload,
                                   std::function<void(const outcome&)> ended) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] {
+  return guarded(impl_, [&] {
     const bool is_ours = payload.size() <= impl_->inside().payload_bytes_max() && needs_head(payload);
     const std::vector<std::byte> headed = is_ours ? with_head(payload) : std::vector<std::byte>();
     return impl_->inside().broadcast(
@@ -362,13 +349,11 @@ void group::leave(std::chrono::milliseconds timeout, std::function<void(result<v
 }
 
 result<void> group::begin_leaving() {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().begin_leaving(); });
+  return guarded(impl_, [&] { return impl_->inside().begin_leaving(); });
 }
 
 result<void> group::begin_leaving(std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->inside().begin_leaving(timeout); });
+  return guarded(impl_, [&] { return impl_->inside().begin_leaving(timeout); });
 }
 
 bool group::closed() const noexcept { return !is_usable(impl_) || impl_->closed(); }

@@ -36,4 +36,11 @@ error closed_handle(const std::unique_ptr<Inside>& of) {
                 "a child process has to join by itself"};
 }
 
+/// Runs `call` as above, if the handle takes calls.
+template <typename Inside, typename Call>
+auto guarded(const std::unique_ptr<Inside>& of, Call call) -> decltype(call()) {
+  if (!is_usable(of)) return closed_handle(of);
+  return guarded(std::move(call));
+}
+
 }  // namespace hauberk

@@ -41,9 +41,8 @@ base::logger::sink log_of(host& hooks) {
 }
 
 decltype(engine::settings::admit) admission_of(host& hooks) {
-  decltype(engine::settings::admit) made;
-  if (!hooks.admit) return made;
-  made = [ask = std::move(hooks.admit)](const mesh::hello& hello, const std::string& address,
+  if (!hooks.admit) return {};
+  return [ask = std::move(hooks.admit)](const mesh::hello& hello, const std::string& address,
                                         const tls::certificate* shown, bool is_called) -> std::string {
     peer who;
     who.is_called = is_called;
@@ -65,7 +64,6 @@ decltype(engine::settings::admit) admission_of(host& hooks) {
       return "its admit function threw an exception";
     }
   };
-  return made;
 }
 
 }  // namespace hauberk

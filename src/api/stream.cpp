@@ -63,8 +63,7 @@ result<void> stream::finish(milliseconds patience) {
 }
 
 result<std::size_t> stream::write_some(std::span<const std::byte> bytes) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return guarded([&] { return impl_->one->write_some(bytes); });
+  return guarded(impl_, [&] { return impl_->one->write_some(bytes); });
 }
 
 void stream::call_when(wait is_over, std::function<void()> then) noexcept {

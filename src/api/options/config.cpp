@@ -15,7 +15,6 @@
 #include "api/guarded.hpp"
 #include "api/options/config_reader.hpp"
 #include "api/options/galera_keys.hpp"
-#include "api/options/option_change.hpp"
 #include "api/options/option_file.hpp"
 #include "api/options/option_remarks.hpp"
 #include "api/options/option_table.hpp"

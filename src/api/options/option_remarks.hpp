@@ -1,7 +1,6 @@
 // What is to be said about options that were accepted: few lines, however many options there are.
 #pragma once
 
-#include <cstddef>
 #include <map>
 #include <string>
 #include <string_view>

@@ -16,7 +16,9 @@ verdict refuse_split_brain(draft&, const std::string& text) {
       "merged: remove this option");
 }
 
-bool is_duration(const std::string& text) { return grammar::parse_duration(text).has_value(); }
+verdict check_duration(draft&, const std::string& text) {
+  return grammar::parse_duration(text) ? no_effect() : not_allowed();
+}
 
 // Managers of MariaDB clusters set it by default, beside certificates.
 verdict set_dynamic(draft& to, const std::string& text) {
@@ -65,7 +67,7 @@ section unsupported_options() {
        .type = option_type::duration,
        .fallback = "PT1S",
        .allowed = some_time,
-       .apply = checked_only(is_duration),
+       .apply = check_duration,
        .meaning = "no effect yet",
        .manual = "It has no effect."},
       {.key = "gmcast.mcast_addr",

@@ -1,10 +1,8 @@
 // The table of options: TLS, and who may connect.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "api/options/option_setters.hpp"
-#include "base/limits.hpp"
 #include "base/options.hpp"
 #include "tls/algorithms.hpp"
 #include "tls/trust/identity.hpp"

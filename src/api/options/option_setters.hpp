@@ -82,12 +82,6 @@ setter text_at(Where where) {
   };
 }
 
-/// The value is checked, and does nothing yet: harmless, so a note says so.
-template <typename Read>
-setter checked_only(Read read, std::string why = {}) {
-  return [=](draft&, const std::string& text) { return read(text) ? no_effect(why) : not_allowed(); };
-}
-
 /// Nothing to check.
 inline setter ignored(std::string why) {
   return [=](draft&, const std::string&) { return no_effect(why); };
