@@ -1,12 +1,12 @@
 // What a server looks up in the provider's file, and the way from its table of functions to ours. No
 // exception gets through.
-#include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
 #include <cstring>
 #include <exception>
 #include <new>
+#include <type_traits>
 
 #include "base/format.hpp"
 #include "wsrep/calls/status.hpp"
@@ -57,6 +57,19 @@ auto guarded(abi::provider* from, decltype(std::declval<Call>()(std::declval<pro
   return otherwise;
 }
 
+/// For a call that ends with a status. One that returns nothing has succeeded.
+template <typename Call>
+abi::status guarded(abi::provider* from, Call call) noexcept {
+  return guarded(from, abi::node_failed, [&](provider& p) {
+    if constexpr (std::is_void_v<decltype(call(p))>) {
+      call(p);
+      return abi::ok;
+    } else {
+      return call(p);
+    }
+  });
+}
+
 std::string text_of(const char* from) { return from == nullptr ? "" : from; }
 
 abi::status init(abi::provider* self, const abi::start* from) {
@@ -84,122 +97,102 @@ char* options_get(abi::provider* self) {
                  [](provider& p) { return ::strdup(p.options().c_str()); });
 }
 abi::status options_set(abi::provider* self, const char* text) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.set_options(text_of(text)); });
+  return guarded(self, [&](provider& p) { return p.set_options(text_of(text)); });
 }
 
 abi::status connect(abi::provider* self, const char* group, const char* address, const char* donors,
                     bool founds) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
+  return guarded(self, [&](provider& p) {
     return p.connect({text_of(group), text_of(address), founds}, donor_list::parse(text_of(donors)));
   });
 }
 abi::status disconnect(abi::provider* self) {
-  return guarded(self, abi::node_failed, [](provider& p) { return p.disconnect(); });
+  return guarded(self, [](provider& p) { return p.disconnect(); });
 }
 abi::status recv(abi::provider* self, void* applier) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.serve(applier); });
+  return guarded(self, [&](provider& p) { return p.serve(applier); });
 }
 
 // ---- transactions ----
 
 abi::status certify(abi::provider* self, std::uint64_t client, abi::handle* which, std::uint32_t flags,
                     abi::meta* about) {
-  return guarded(self, abi::node_failed,
-                 [&](provider& p) { return p.work.certify(client, *which, flags, *about); });
+  return guarded(self, [&](provider& p) { return p.work.certify(client, *which, flags, *about); });
 }
 abi::status commit_order_enter(abi::provider* self, const abi::handle* which, const abi::meta* about) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.work.enter_commit(*which, *about); });
+  return guarded(self, [&](provider& p) { return p.work.enter_commit(*which, *about); });
 }
 abi::status commit_order_leave(abi::provider* self, const abi::handle* which, const abi::meta* about,
                                const abi::buffer* error) {
-  return guarded(self, abi::node_failed,
-                 [&](provider& p) { return p.work.leave_commit(*which, *about, error); });
+  return guarded(self, [&](provider& p) { return p.work.leave_commit(*which, *about, error); });
 }
 abi::status release(abi::provider* self, abi::handle* which) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
-    p.work.release(*which);
-    return abi::ok;
-  });
+  return guarded(self, [&](provider& p) { p.work.release(*which); });
 }
 abi::status replay_trx(abi::provider* self, const abi::handle* which, void* applier) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.work.replay(*which, applier); });
+  return guarded(self, [&](provider& p) { return p.work.replay(*which, applier); });
 }
 abi::status abort_certification(abi::provider* self, abi::seqno by, std::uint64_t victim,
                                 abi::seqno* victim_at) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.work.abort(by, victim, *victim_at); });
+  return guarded(self, [&](provider& p) { return p.work.abort(by, victim, *victim_at); });
 }
 abi::status rollback(abi::provider* self, std::uint64_t transaction, const abi::buffer*) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.work.roll_back(transaction); });
+  return guarded(self, [&](provider& p) { return p.work.roll_back(transaction); });
 }
 abi::status append_key(abi::provider* self, abi::handle* which, const abi::key* keys, std::size_t count,
                        abi::key_type how, bool) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
+  return guarded(self, [&](provider& p) {
     for (std::size_t i = 0; i < count; ++i) p.work.add_key(*which, {keys[i].parts, keys[i].count}, how);
-    return abi::ok;
   });
 }
 abi::status append_data(abi::provider* self, abi::handle* which, const abi::buffer* data, std::size_t count,
                         int type, bool) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
+  return guarded(self, [&](provider& p) {
     for (std::size_t i = 0; type == 0 && i < count; ++i) p.work.add_data(*which, data[i]);
-    return abi::ok;
   });
 }
 abi::status to_execute_start(abi::provider* self, std::uint64_t client, const abi::key* keys,
                              std::size_t key_count, const abi::buffer* data, std::size_t count,
                              std::uint32_t flags, abi::meta* about) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
+  return guarded(self, [&](provider& p) {
     return p.work.begin_alone(client, {keys, key_count}, {data, count}, flags, *about);
   });
 }
 abi::status to_execute_end(abi::provider* self, std::uint64_t client, const abi::buffer* error) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.work.end_alone(client, error); });
+  return guarded(self, [&](provider& p) { return p.work.end_alone(client, error); });
 }
 
 // ---- reads, and holding still ----
 
 abi::status sync_wait(abi::provider* self, abi::gtid* upto, int seconds, abi::gtid* at) {
-  return guarded(self, abi::node_failed, [&](provider& p) { return p.wait_for(upto, seconds, at); });
+  return guarded(self, [&](provider& p) { return p.wait_for(upto, seconds, at); });
 }
 abi::status last_committed_id(abi::provider* self, abi::gtid* at) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
-    *at = to_abi(p.inside().position());
-    return abi::ok;
-  });
+  return guarded(self, [&](provider& p) { *at = to_abi(p.inside().position()); });
 }
 abi::seqno pause(abi::provider* self) {
   return guarded(self, abi::no_seqno, [](provider& p) { return p.pause(); });
 }
 abi::status resume(abi::provider* self) {
-  return guarded(self, abi::node_failed, [](provider& p) {
-    p.resume();
-    return abi::ok;
-  });
+  return guarded(self, [](provider& p) { p.resume(); });
 }
 abi::status desync(abi::provider* self) {
-  return guarded(self, abi::node_failed, [](provider& p) { return p.desync(); });
+  return guarded(self, [](provider& p) { return p.desync(); });
 }
 abi::status resync(abi::provider* self) {
-  return guarded(self, abi::node_failed, [](provider& p) {
-    p.resync();
-    return abi::ok;
-  });
+  return guarded(self, [](provider& p) { p.resync(); });
 }
 
 // ---- copies of the state ----
 
 abi::status sst_sent(abi::provider* self, const abi::gtid*, int code) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
-    p.end_copy(code);
-    return abi::ok;
-  });
+  return guarded(self, [&](provider& p) { p.end_copy(code); });
 }
 abi::status sst_received(abi::provider* self, const abi::gtid* at, const abi::buffer*, int code) {
-  return guarded(self, abi::node_failed, [&](provider& p) {
+  return guarded(self, [&](provider& p) {
     p.inside().host.lost.clear();
     p.inside().host.lost.collect();
     p.state.taken(from_abi(*at), code);
-    return abi::ok;
   });
 }
 
