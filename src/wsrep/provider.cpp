@@ -12,7 +12,6 @@
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
-#include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
@@ -290,13 +289,12 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   stream_reader events(node_, state, options_, *in, problems, plan->may_found, sizes_);
   events.start(here, std::move(index), plan->takes_over);
   now = stage::member;
-  std::optional<undo_watch> undo(node_);
-  std::optional<table_lock_watch> lock_watch(node_);
-  std::optional<quorum_watch> reads(std::in_place, node_, *in);
-  const bool needs_copy = events.run();
-  reads.reset();
-  lock_watch.reset();
-  undo.reset();
+  const bool needs_copy = [&] {
+    const os::watch undo([&](auto& end) { watch_undo(node_, end); });
+    const os::watch locks([&](auto& end) { watch_table_locks(node_, end); });
+    const os::watch reads([&](auto& end) { watch_quorum(node_, *in, end); });
+    return events.run();
+  }();
   for_signals_ = nullptr;
   if (!needs_copy) return false;
   // Tables that are open have a position again once the appliers are done. And the port has to be free.

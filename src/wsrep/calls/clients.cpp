@@ -4,7 +4,6 @@
 #include <chrono>
 #include <cstdlib>
 #include <string>
-#include <utility>
 
 #include "base/format.hpp"
 #include "wsrep/node/ddl_verdict.hpp"

@@ -220,14 +220,9 @@ std::optional<std::string> ddl_origin::fingerprint() const {
 void ddl_origin::start_timer() {
   if (!terms_.runs_if_orphaned() || !may_take_long(statement_)) return;
   if (has_time_limit(names_) || has_table_locks(names_)) return;
-  timer_.emplace([this] {
-    if (!has_ended_.take(os::now() + head_start)) node_.vote_on_ddl(ddl_.at, wire::DdlVote());
+  timer_.emplace([this](os::mailbox<bool>& end) {
+    if (!end.take(os::now() + head_start)) node_.vote_on_ddl(ddl_.at, wire::DdlVote());
   });
-}
-
-void ddl_origin::end_timer() {
-  has_ended_.put(true);
-  timer_.reset();
 }
 
 // ---- after it has run ----
@@ -243,7 +238,7 @@ std::optional<bool> ddl_origin::has_had_effect(bool has_failed) const {
 // The others have to abort the same streamed transactions, even if nothing else is left of the statement.
 // A CREATE OR REPLACE may have been refused for a cause of this server, after it has dropped the old object.
 bool ddl_origin::decide(ddl_outcome& outcome) {
-  end_timer();
+  timer_.reset();
   const bool has_failed = outcome.error != 0;
   const std::optional<bool> has_effect = has_had_effect(has_failed);
   const bool has_ended_streams = may_meet_streams_ && node_.ddl.may_have_ended_streams();

@@ -28,9 +28,6 @@ class ddl_origin {
  public:
   /// Before it is sent. It fills the write set and `terms`.
   ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> keys, const abi::buffer& events);
-  ddl_origin(const ddl_origin&) = delete;
-  ddl_origin& operator=(const ddl_origin&) = delete;
-  ~ddl_origin() { end_timer(); }
 
   [[nodiscard]] const wire::Ddl& terms() const noexcept { return terms_; }
 
@@ -50,7 +47,6 @@ class ddl_origin {
   /// Differs once the statement has had an effect. Nothing if it cannot be read.
   [[nodiscard]] std::optional<std::string> fingerprint() const;
   [[nodiscard]] std::optional<bool> has_had_effect(bool has_failed) const;
-  void end_timer();
 
   node& node_;
   const server_exports& names_;
@@ -62,8 +58,7 @@ class ddl_origin {
   wire::Ddl terms_;
   std::optional<std::string> before_;
   bool may_meet_streams_ = false;
-  os::mailbox<bool> has_ended_;
-  std::optional<os::thread> timer_;
+  std::optional<os::watch> timer_;
 };
 
 }  // namespace hauberk::wsrep

@@ -1,12 +1,10 @@
 #include "wsrep/calls/status.hpp"
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 #include "base/format.hpp"
 #include "wsrep/calls/health.hpp"
-#include "wsrep/server/capabilities.hpp"
 
 namespace hauberk::wsrep {
 namespace {

@@ -26,7 +26,6 @@ struct touched {
 class key_paths {
  public:
   void add(std::span<const abi::buffer> parts, abi::key_type how);
-  void clear() noexcept { all_.clear(); }
   /// Each path once, with the strongest way in which it was touched.
   [[nodiscard]] std::span<const touched> merged();
 

@@ -131,7 +131,6 @@ class sequencer {
   /// It certifies by itself, and holds nothing back.
   [[nodiscard]] bool is_sound() const { return stand() == wire::SOUND; }
 
-  [[nodiscard]] const certifier& index() const noexcept { return certifier_; }
   [[nodiscard]] certifier& index() noexcept { return certifier_; }
 
  private:

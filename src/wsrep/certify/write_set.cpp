@@ -43,15 +43,6 @@ void write_set::flush() {
   file_.reset();
 }
 
-void write_set::clear() {
-  file_.reset();
-  constexpr std::size_t kept_max = 1U << 20U;
-  if (bytes_.capacity() > kept_max) std::string().swap(bytes_);
-  bytes_.resize(head_bytes);
-  keys.clear();
-  data_ends_ = sealed_ = 0;
-}
-
 void write_set::seal(wire::Message& rest) {
   data_ends_ = all().size();
   std::array<char, head_bytes> head{static_cast<char>(data_tag)};

@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -30,8 +29,6 @@ class write_set {
   }
   /// It goes on in a file in that folder, for as long as that works.
   void move_to_file(const std::string& folder);
-  /// Nothing of it is left, but for the memory.
-  void clear();
 
   /// Ends the data, and adds the keys and what `rest` says.
   void seal(wire::Message& rest);

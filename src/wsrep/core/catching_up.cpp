@@ -1,7 +1,6 @@
 #include "wsrep/core/catching_up.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace hauberk::wsrep {
 

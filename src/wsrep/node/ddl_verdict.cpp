@@ -7,7 +7,6 @@
 #include "base/format.hpp"
 #include "wsrep/core/error_codes.hpp"
 #include "wsrep/folder/own_tables.hpp"
-#include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
 namespace {

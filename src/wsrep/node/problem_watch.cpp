@@ -59,14 +59,14 @@ void problem_watch::report(std::string& which, const std::string& text) {
 
 // Tables are also made without the provider's knowledge, so it looks from time to time. With very many tables
 // the looks get rarer, and take a hundredth of a core.
-void problem_watch::run() {
+void problem_watch::run(os::mailbox<bool>& end) {
   using namespace std::chrono_literals;
   const server& host = node_.host;
   const std::string of_script = problem_of_script(host);
   const bool is_in_clear = keeps_history_in_clear([this](const char* key) { return option_of(group_, key); });
   const void* encryption = nullptr;  // the variable tells of it if the provider could not read the options
   std::string logged;
-  for (os::instant next = os::now(); !end_.take(next);) {
+  for (os::instant next = os::now(); !end.take(next);) {
     const os::instant began = os::now();
     if (is_in_clear && encryption == nullptr && !is_starting(host))
       encryption = host.names.variable("innodb_encrypt_tables");

@@ -12,16 +12,13 @@ namespace hauberk::wsrep {
 /// For one stay in the group. Safe from any thread.
 class problem_watch {
  public:
-  problem_watch(node& shell, group& in) : node_(shell), group_(in), thread_([this] { run(); }) {}
-  problem_watch(const problem_watch&) = delete;
-  problem_watch& operator=(const problem_watch&) = delete;
-  ~problem_watch() { end_.put(true); }
+  problem_watch(node& shell, group& in) : node_(shell), group_(in), watch_([this](auto& end) { run(end); }) {}
 
   /// Why the server takes no clients. Empty: it waits no longer.
   void set_wait(const std::string& why);
 
  private:
-  void run();
+  void run(os::mailbox<bool>& end);
   /// Sets one of the two texts, and tells the group.
   void report(std::string& which, const std::string& text);
 
@@ -29,8 +26,7 @@ class problem_watch {
   group& group_;
   os::mutex mutex_;
   std::string wait_, risks_;
-  os::mailbox<bool> end_;
-  os::thread thread_;
+  os::watch watch_;
 };
 
 }  // namespace hauberk::wsrep

@@ -11,27 +11,27 @@ namespace hauberk::wsrep {
 
 // The group is primary for 0.8 timeouts after the last sign of a quorum. One more lets an election pass
 // unnoticed, and the rest is for the next look and for reaching all sessions.
-void quorum_watch::run() {
+void watch_quorum(node& of, group& in, os::mailbox<bool>& end) {
   using namespace std::chrono_literals;
   using std::chrono::milliseconds;
-  const auto suspect_timeout = [this] {
-    return duration_of(option_of(group_, "evs.suspect_timeout")).value_or(1s);
+  const auto suspect_timeout = [&in] {
+    return duration_of(option_of(in, "evs.suspect_timeout")).value_or(1s);
   };
   os::instant primary_at = os::now();
   bool were_waiting = false;
   milliseconds timeout = suspect_timeout();
-  while (!end_.take(os::now() + std::clamp<milliseconds>(timeout / 5, 10ms, 200ms))) {
-    if (group_.wait_primary(0ms))
+  while (!end.take(os::now() + std::clamp<milliseconds>(timeout / 5, 10ms, 200ms))) {
+    if (in.wait_primary(0ms))
       primary_at = os::now();
     else
       timeout = suspect_timeout();  // it may have changed
     // A server that has been told refuses reads by itself, except those by which people ask for its state.
-    const bool answers_reads = node_.life().is_primary() && !is_starting(node_.host);
+    const bool answers_reads = of.life().is_primary() && !is_starting(of.host);
     const bool must_wait = answers_reads && os::now() - primary_at > timeout;
-    if (must_wait || were_waiting) set_reads_waiting(node_.host.names, must_wait);
+    if (must_wait || were_waiting) set_reads_waiting(of.host.names, must_wait);
     were_waiting = must_wait;
   }
-  if (were_waiting) set_reads_waiting(node_.host.names, false);
+  if (were_waiting) set_reads_waiting(of.host.names, false);
 }
 
 }  // namespace hauberk::wsrep

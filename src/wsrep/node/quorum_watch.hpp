@@ -8,21 +8,7 @@
 
 namespace hauberk::wsrep {
 
-/// For one stay in the group.
-class quorum_watch {
- public:
-  quorum_watch(node& shell, group& in) : node_(shell), group_(in), thread_([this] { run(); }) {}
-  quorum_watch(const quorum_watch&) = delete;
-  quorum_watch& operator=(const quorum_watch&) = delete;
-  ~quorum_watch() { end_.put(true); }
-
- private:
-  void run();
-
-  node& node_;
-  group& group_;
-  os::mailbox<bool> end_;
-  os::thread thread_;
-};
+/// For an `os::watch` that lasts one stay in the group.
+void watch_quorum(node& of, group& in, os::mailbox<bool>& end);
 
 }  // namespace hauberk::wsrep

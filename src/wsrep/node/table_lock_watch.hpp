@@ -10,20 +10,7 @@
 
 namespace hauberk::wsrep {
 
-/// For one stay in the group.
-class table_lock_watch {
- public:
-  explicit table_lock_watch(node& of) : of_(of), thread_([this] { run(); }) {}
-  table_lock_watch(const table_lock_watch&) = delete;
-  table_lock_watch& operator=(const table_lock_watch&) = delete;
-  ~table_lock_watch() { end_.put(true); }
-
- private:
-  void run();
-
-  node& of_;
-  os::mailbox<bool> end_;
-  os::thread thread_;
-};
+/// For an `os::watch` that lasts one stay in the group.
+void watch_table_locks(node& of, os::mailbox<bool>& end);
 
 }  // namespace hauberk::wsrep

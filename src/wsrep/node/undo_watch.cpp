@@ -33,26 +33,27 @@ bool write_position_at_rest(node& of, position_t at, void* applier, bool& is_las
 
 }  // namespace
 
-void undo_watch::run() {
+void watch_undo(node& of, os::mailbox<bool>& end) {
   using namespace std::chrono_literals;
   constexpr auto while_off = 50ms, while_on = 2ms;
-  while (is_starting(of_.host))
+  const auto sleep = [&end](std::chrono::milliseconds span) { return !end.take(os::now() + span); };
+  while (is_starting(of.host))
     if (!sleep(while_off)) return;
-  bool* const option = find_truncation_option(of_.host.names);
+  bool* const option = find_truncation_option(of.host.names);
   if (option == nullptr) return;
 
   const std::atomic_ref is_on(*option);
   if (is_on)
-    of_.host.log(log_level::warning,
-                 "innodb_undo_log_truncate is ON. Keep it out of the configuration, and use SET GLOBAL while "
-                 "you need it: a truncation during --wsrep-recover can take the tables' position back");
+    of.host.log(log_level::warning,
+                "innodb_undo_log_truncate is ON. Keep it out of the configuration, and use SET GLOBAL while "
+                "you need it: a truncation during --wsrep-recover can take the tables' position back");
   // A task that waits in the queue owns it, too.
   const auto written = std::make_shared<std::atomic<position_t>>(0);
   for (position_t before = 0; sleep(is_on ? while_on : while_off);) {
-    const position_t at = of_.applied.passed();
+    const position_t at = of.applied.passed();
     const bool has_paused = std::exchange(before, at) == at;
     if (!is_on || !has_paused || at == *written || written.use_count() > 1) continue;
-    of_.queue_alone([&of = of_, at, written](void* applier, bool& is_last) {
+    of.queue_alone([&of, at, written](void* applier, bool& is_last) {
       if (write_position_at_rest(of, at, applier, is_last)) *written = at;
     });
   }

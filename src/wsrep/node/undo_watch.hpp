@@ -5,29 +5,12 @@
 // tablespace.
 #pragma once
 
-#include <chrono>
-
 #include "wsrep/node/node.hpp"
 #include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 
-/// For one stay in the group.
-class undo_watch {
- public:
-  explicit undo_watch(node& of) : of_(of), thread_([this] { run(); }) {}
-  undo_watch(const undo_watch&) = delete;
-  undo_watch& operator=(const undo_watch&) = delete;
-  ~undo_watch() { end_.put(true); }
-
- private:
-  void run();
-  /// False: the stay is over.
-  [[nodiscard]] bool sleep(std::chrono::milliseconds span) { return !end_.take(os::now() + span); }
-
-  node& of_;
-  os::mailbox<bool> end_;
-  os::thread thread_;
-};
+/// For an `os::watch` that lasts one stay in the group.
+void watch_undo(node& of, os::mailbox<bool>& end);
 
 }  // namespace hauberk::wsrep

@@ -1,9 +1,5 @@
 #include "wsrep/options/settings.hpp"
 
-#include <algorithm>
-#include <array>
-#include <utility>
-
 #include "base/format.hpp"
 #include "hauberk/config.hpp"
 

@@ -122,4 +122,18 @@ class mailbox {
   std::optional<Value> value_;
 };
 
+/// A thread that looks at something from time to time. Its destructor fills the mailbox, and joins it.
+class watch {
+ public:
+  explicit watch(std::function<void(mailbox<bool>& end)> work)
+      : thread_([this, work = std::move(work)] { work(end_); }) {}
+  watch(const watch&) = delete;
+  watch& operator=(const watch&) = delete;
+  ~watch() { end_.put(true); }
+
+ private:
+  mailbox<bool> end_;
+  thread thread_;
+};
+
 }  // namespace hauberk::wsrep::os

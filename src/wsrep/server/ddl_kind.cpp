@@ -1,6 +1,5 @@
 #include "wsrep/server/ddl_kind.hpp"
 
-#include <algorithm>
 #include <cstddef>
 #include <string>
 #include <utility>

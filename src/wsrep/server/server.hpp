@@ -5,10 +5,8 @@
 #include <cstdint>
 #include <mutex>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "hauberk/events.hpp"
 #include "hauberk/log.hpp"

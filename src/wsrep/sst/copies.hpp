@@ -3,7 +3,6 @@
 // same way.
 #pragma once
 
-#include <chrono>
 #include <functional>
 #include <list>
 #include <optional>

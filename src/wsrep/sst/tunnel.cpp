@@ -10,8 +10,6 @@
 #include <boost/endian/conversion.hpp>
 #include <cerrno>
 #include <charconv>
-#include <cstdlib>
-#include <cstring>
 #include <utility>
 #include <vector>
 

@@ -1,7 +1,6 @@
 #include "wsrep/stream/ddl_tasks.hpp"
 
 #include <string>
-#include <utility>
 
 #include "base/assert.hpp"
 #include "base/format.hpp"
