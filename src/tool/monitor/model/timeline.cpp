@@ -62,7 +62,6 @@ std::string explanation_of(const wire::membership_change& change) {
     case change_kind::quorum_lost:
       return "It reached too few of the other members.";
     case change_kind::unknown:
-      return "The reason is unknown, because the members' version does not report it.";
     case change_kind::joined:
     case change_kind::quorum_regained:
       break;
@@ -72,15 +71,9 @@ std::string explanation_of(const wire::membership_change& change) {
 
 void timeline::add(const std::vector<reading_ptr>& readings, std::int64_t now_ms) {
   add_sample(readings, now_ms);
-  bool are_changes_reported = false;
   for (const reading_ptr& each : readings) {
     if (!each->said.report) continue;
-    are_changes_reported = are_changes_reported || each->is_primary();
     for (const wire::membership_change& change : each->said.report->changes) add_change(change);
-  }
-  if (!readings.empty() && readings.front()->is_primary()) {
-    if (previous_primary_ && !are_changes_reported) compare_views(*previous_primary_, *readings.front());
-    previous_primary_ = readings.front();
   }
   std::ranges::stable_sort(changes_, std::greater<>(), [](const wire::membership_change& change) {
     return std::tuple(change.time_ms, change.view_number);
@@ -124,19 +117,6 @@ void timeline::add_change(const wire::membership_change& change) {
     changes_.push_back(change);
   else if (change.time_ms < known->time_ms)
     *known = change;
-}
-
-// For members that report no changes. A member that has gone gets the kind `unknown`.
-void timeline::compare_views(const reading& before, const reading& after) {
-  const mesh::group_state& group = *after.said.last.group;
-  const auto add_absent = [&](const reading& from, const reading& in, change_kind kind) {
-    for (const mesh::member_report& member : from.said.members)
-      if (const auto* same = in.find(member.name); same == nullptr || same->process != member.process)
-        changes_.insert(changes_.begin(),
-                        {after.time_ms, group.history, group.view_number, kind, member.name});
-  };
-  add_absent(before, after, change_kind::unknown);
-  add_absent(after, before, change_kind::joined);
 }
 
 }  // namespace hauberk::tool::monitor

@@ -27,10 +27,8 @@ class timeline {
  private:
   void add_sample(const std::vector<reading_ptr>& readings, std::int64_t now_ms);
   void add_change(const wire::membership_change& change);
-  void compare_views(const reading& before, const reading& after);
 
   std::map<uuid, reading_ptr> previous_;  ///< by process
-  reading_ptr previous_primary_;
   std::vector<sample> samples_;
   std::vector<wire::membership_change> changes_;
 };

@@ -83,7 +83,6 @@ export function taskList(status) {
 const CHANGES = {
   joined: ["well", "joined"],
   left: ["unknown", "left"],
-  gone: ["warning", "gone"],
   lost: ["critical", "lost"],
   evicted: ["critical", "evicted"],
   quorum_lost: ["critical", "lost the quorum"],

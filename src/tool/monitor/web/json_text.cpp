@@ -126,8 +126,8 @@ object line_object(const segment_line& line) {
 }
 
 object change_object(const wire::membership_change& change) {
-  constexpr std::array kinds{"gone", "joined",  "left",        "lost",
-                             "lost", "evicted", "quorum_lost", "quorum_regained"};
+  constexpr std::array kinds{"unknown", "joined",  "left",        "lost",
+                             "lost",    "evicted", "quorum_lost", "quorum_regained"};
   return object()
       .set("time_ms", change.time_ms)
       .set("view", change.view_number)
