@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/format.hpp"
+#include "tool/exit_codes.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -48,9 +49,6 @@ void logger::operator()(const log_line& line) const {
   write_line(all.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
-std::function<void(log_level, std::string_view)> logger::hook() const { return *this; }
-std::function<void(const log_line&)> logger::hook_with_fields() const { return *this; }
-
 int logger::said(int code, std::string_view line) const {
   if (as_json_)
     (*this)(log_level::error, line);
@@ -58,5 +56,7 @@ int logger::said(int code, std::string_view line) const {
     write_line("hauberk: " + std::string(line));
   return code;
 }
+
+int logger::said(const error& why) const { return said(exit_code_of(why.code), why.text); }
 
 }  // namespace hauberk::tool

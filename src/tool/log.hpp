@@ -1,8 +1,6 @@
 // Lines on standard error: from the group with time and level, and the one line that says why we end.
 #pragma once
 
-#include <functional>
-#include <string>
 #include <string_view>
 
 #include "hauberk/group.hpp"
@@ -17,11 +15,10 @@ class logger {
 
   void operator()(log_level level, std::string_view text) const { (*this)({level, text, {}}); }
   void operator()(const log_line& line) const;
-  /// What the group calls; it holds no reference to this logger.
-  [[nodiscard]] std::function<void(log_level, std::string_view)> hook() const;
-  [[nodiscard]] std::function<void(const log_line&)> hook_with_fields() const;
   /// `hauberk: line`, and the code, for `return`.
   int said(int code, std::string_view line) const;
+  /// The same with the code for that error.
+  int said(const error& why) const;
 
  private:
   log_level most_ = log_level::info;

@@ -84,6 +84,16 @@ std::vector<file_line> all_server_lines(const std::string& path) {
   return as_local_server_reads(path).variables();
 }
 
+std::vector<file_line> sst_script_lines(const std::string& path) {
+  const my_cnf file =
+      read_my_cnf(path, [](std::string_view group) { return group == "sst"; }).value_or(my_cnf());
+  std::vector<file_line> lines;
+  lines.reserve(file.settings.size());
+  for (const my_cnf::setting& one : file.settings)
+    lines.push_back({variable_of(one.name), one.value.value_or("")});
+  return lines;
+}
+
 // Debian's comes first, and then Red Hat's. A file with a mistake counts, so that `doctor` names that.
 std::optional<std::string> file_of_local_server() {
   for (const char* path : {"/etc/mysql/my.cnf", "/etc/my.cnf"})

@@ -36,6 +36,9 @@ inline constexpr const char* arbitrator_folder = "/var/lib/hauberk";
 /// All lines of this file that this machine's server reads. Empty for a pipe.
 [[nodiscard]] std::vector<base::options::assignment> all_server_lines(const std::string& path);
 
+/// The lines of `[sst]` in this file, and in those that it includes.
+[[nodiscard]] std::vector<base::options::assignment> sst_script_lines(const std::string& path);
+
 /// The option file of this machine's server, if that loads our provider.
 [[nodiscard]] std::optional<std::string> file_of_local_server();
 

@@ -9,7 +9,6 @@
 #include <optional>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "api/fragments.hpp"
 #include "base/format.hpp"

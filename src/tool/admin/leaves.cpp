@@ -4,7 +4,6 @@
 #include <chrono>
 #include <iostream>
 #include <nlohmann/json.hpp>
-#include <utility>
 
 #include "link/greeting.hpp"
 #include "tool/exit_codes.hpp"
@@ -40,9 +39,7 @@ result<std::string> ask_one(const asking& with, const target& whom, bool is_tria
 
 /// The members, as the one that is asked knows them.
 result<std::vector<target>> find_members(const asking& with) {
-  mesh::visitor_request wish;
-  wish.asks_links = true;
-  const auto said = ask(with, wish, leaf_patience);
+  const auto said = ask(with, links_wish(), leaf_patience);
   if (!said) return error(errc::refused, with.address + ": " + said.error().text);
   if (const errc reason = reason_of(said->last); reason != errc::ok)
     return error(reason, with.address + ": " + link::printable(said->last.text));
@@ -101,7 +98,7 @@ int rotate_leaves(const rotate_request& what, const asking& with) {
     if (!what.json) std::cout << line << '\n';
   };
   const auto members = find_members(with);
-  if (!members) return logger("info").said(exit_code_of(members.error().code), members.error().text);
+  if (!members) return logger("info").said(members.error());
   const std::string all =
       members->size() == 1 ? "the only member" : "all " + std::to_string(members->size()) + " members";
   round asks(what, with);

@@ -19,15 +19,12 @@ constexpr auto links_patience = 10s;
 
 int run_links(const links_request& what) {
   logger log("info");
-  const auto failed = [&](const error& why) { return log.said(exit_code_of(why.code), why.text); };
   const auto with = asking_with(what.config_file, what.options, what.peer);
-  if (!with) return failed(with.error());
-  mesh::visitor_request wish;
-  wish.asks_links = true;
-  const auto said = ask(*with, wish, links_patience);
+  if (!with) return log.said(with.error());
+  const auto said = ask(*with, links_wish(), links_patience);
   if (!said) return log.said(not_admitted, with->address + ": " + said.error().text);
   if (const errc reason = reason_of(said->last); reason != errc::ok)
-    return failed({reason, with->address + ": " + link::printable(said->last.text)});
+    return log.said({reason, with->address + ": " + link::printable(said->last.text)});
   const link_table made = table_of(said->members, what.json);
   if (!what.json) std::cout << link::printable(said->last.text) << '\n';
   std::cout << made.text;

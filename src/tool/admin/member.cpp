@@ -27,16 +27,15 @@ std::string success_of(const member_request& what) {
 
 int run_member(const member_request& what) {
   logger log("info");
-  const auto failed = [&](const error& why) { return log.said(exit_code_of(why.code), why.text); };
   const auto with = asking_with(what.config_file, what.options, what.peer);
-  if (!with) return failed(with.error());
+  if (!with) return log.said(with.error());
   mesh::visitor_request wish;
   const bool has_value = what.action == "evict" || what.action == "weight";
   wish.options = assignment("member", what.name) + assignment(what.action, has_value ? what.value : "yes");
   const auto said = ask(*with, wish, change_patience);
   if (!said) return log.said(not_admitted, with->address + ": " + said.error().text);
   if (const errc reason = reason_of(said->last); reason != errc::ok)
-    return failed({reason, link::printable(said->last.text)});
+    return log.said({reason, link::printable(said->last.text)});
   std::cout << "done: " << success_of(what) << '\n';
   return done;
 }

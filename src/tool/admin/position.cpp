@@ -185,7 +185,7 @@ int run_position(const position_request& what) {
     return words.said(bad_usage,
                       "--recovered: expected UUID:POSITION, as mariadbd --wsrep-recover prints it");
   const auto options = read_options(what.config_file, what.options);
-  if (!options) return words.said(exit_code_of(options.error().code), options.error().text);
+  if (!options) return words.said(options.error());
   std::filesystem::path folder = *options->get("gcache.dir");
   if (folder.empty())
     return words.said(bad_usage, "these options name no history file: set node.state_dir or gcache.dir");

@@ -68,15 +68,14 @@ void print(const rotate_request& what, const std::string& address, errc reason, 
 
 int run_rotate(const rotate_request& what) {
   logger log("info");
-  const auto failed = [&](const error& why) { return log.said(exit_code_of(why.code), why.text); };
   const auto options = read_options(what.config_file, what.options);
-  if (!options) return failed(options.error());
+  if (!options) return log.said(options.error());
   if (what.leaves && (what.anchors || !what.changes.empty()))
-    return failed({errc::bad_option, "--leaves cannot be combined with --ca or KEY=VALUE"});
+    return log.said({errc::bad_option, "--leaves cannot be combined with --ca or KEY=VALUE"});
   const auto changes = what.leaves ? std::string() : text_of(what);
-  if (!changes) return failed(changes.error());
+  if (!changes) return log.said(changes.error());
   const auto with = asking_with(*options, what.peer);
-  if (!with) return failed(with.error());
+  if (!with) return log.said(with.error());
   if (what.leaves) return rotate_leaves(what, *with);
   const auto began = std::chrono::steady_clock::now();
   mesh::visitor_request wish;

@@ -37,10 +37,7 @@ class status_reader {
     if (!node) return failed(node.error());
     const auto with = asking_with(*node, what_.peer);
     if (!with) return failed(with.error());
-    mesh::visitor_request wish;
-    wish.asks_links = true;
-    wish.options = wire::node_report_wanted;
-    auto said = ask(*with, wish, status_patience);
+    auto said = ask(*with, links_wish(wire::node_report_wanted), status_patience);
     if (!said) return say(not_admitted, with->address + ": " + said.error().text);
     if (const errc reason = reason_of(said->last); reason != errc::ok && reason != errc::not_primary)
       return failed({reason, with->address + ": " + link::printable(said->last.text)});

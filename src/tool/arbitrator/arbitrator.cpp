@@ -108,7 +108,7 @@ int run_arbitrator(const arbitrator_request& what) {
   const auto failed = [&](const error& problem) {
     waiting.end();
     service_status::show(problem.text);
-    return log.said(exit_code_of(problem.code), problem.text);
+    return log.said(problem);
   };
   wishes asked;
   const signals watched(

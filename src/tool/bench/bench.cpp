@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
-#include <chrono>
 #include <cstdio>
 #include <cstring>
 #include <iostream>
@@ -193,7 +192,7 @@ nlohmann::ordered_json json_of(const std::vector<candidate>& all, const candidat
 
 int run_bench(const bench_request& what) {
   const auto sample = read_sample(what.sample_file);
-  if (!sample) return logger("info").said(exit_code_of(sample.error().code), sample.error().text);
+  if (!sample) return logger("info").said(sample.error());
   bench_field all = connect_all({what.message_bytes, batch_bytes, false, {}, *sample});
   measure_all(all, what.seconds);
   const candidate& cipher = best_cipher(all.ciphers);

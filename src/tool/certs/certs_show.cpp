@@ -1,5 +1,4 @@
 // `hauberk certs show`: what lies in PEM files, for people or as JSON.
-#include <algorithm>
 #include <ctime>
 #include <iostream>
 #include <nlohmann/json.hpp>

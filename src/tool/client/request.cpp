@@ -63,6 +63,13 @@ result<asking> asking_with(const std::string& config_file, const std::vector<std
   return asking_with(*node, peer);
 }
 
+mesh::visitor_request links_wish(std::string_view report) {
+  mesh::visitor_request wish;
+  wish.asks_links = true;
+  wish.options = report;
+  return wish;
+}
+
 result<answer> ask(const asking& with, const mesh::visitor_request& wish,
                    std::chrono::milliseconds patience) {
   auto line = caller::dial(with.address, with.who.dial_patience);

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "hauberk/config.hpp"
@@ -29,6 +30,9 @@ struct asking {
 /// The same with the options of a command line: `--config` and each `--options`.
 [[nodiscard]] result<asking> asking_with(const std::string& config_file,
                                          const std::vector<std::string>& options, const std::string& peer);
+
+/// Asks for the link matrix. `report`: what else, such as `wire::node_report_wanted`.
+[[nodiscard]] mesh::visitor_request links_wish(std::string_view report = {});
 
 struct answer {
   mesh::visitor_answer last;

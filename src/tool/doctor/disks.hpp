@@ -1,7 +1,6 @@
 // Whether the files of a durable node outlast a power cut.
 #pragma once
 
-#include <string>
 #include <vector>
 
 #include "engine/ram_disks.hpp"

@@ -20,7 +20,6 @@
 #include "hauberk/config.hpp"
 #include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
-#include "link/greeting.hpp"
 #include "tool/admin/absent_peers.hpp"
 #include "tool/admin/server_folder.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
@@ -321,9 +320,7 @@ std::optional<bool> runs_here(const config& options, const uuid& process) {
   if (!own || own->address.ends_with(":0")) return std::nullopt;
   auto line = caller::dial(own->address, own->who.dial_patience);
   if (!line) return line.error().code == errc::refused ? std::optional(false) : std::nullopt;
-  mesh::visitor_request wish;
-  wish.asks_links = true;
-  const auto said = ask_over(std::move(*line), own->who, wish, own->who.patience);
+  const auto said = ask_over(std::move(*line), own->who, links_wish(), own->who.patience);
   return said ? std::optional(said->process == process) : std::nullopt;
 }
 
@@ -393,13 +390,10 @@ void examine_group(const config::values& node, bool is_running, visitor who,
                    const engine::group_timing& timing, bool compares_rows, report& into) {
   who.mine.is_visitor = true;
   who.mine.address.clear();
-  mesh::visitor_request wish;
-  wish.asks_links = true;
-  wish.options = wire::node_report_wanted;
   std::vector<std::string> addresses = into.greeted();
   if (is_running) addresses.push_back(address_of(node));
   for (const std::string& address : addresses) {
-    const auto said = ask({who, address}, wish, who.patience);
+    const auto said = ask({who, address}, links_wish(wire::node_report_wanted), who.patience);
     if (!said || (!said->last.group && reason_of(said->last) != errc::not_primary)) continue;
     const absent_peers absent = find_absent_peers(node, address, *said);
     const monitor::expectations expected{.group = node.group,
@@ -429,7 +423,7 @@ void examine_tables_of(const server_findings& server, report& into) {
 
 int run_doctor(const doctor_request& what) {
   const auto options = read_options(what.config_file, what.options);
-  if (!options) return logger("info").said(exit_code_of(options.error().code), options.error().text);
+  if (!options) return logger("info").said(options.error());
   const std::int64_t now = std::time(nullptr);
   const config::values& values = options->inside();
   report all(what.json);

@@ -77,16 +77,13 @@ running_node ask_running_node(const config& options, bool may_be_renamed) {
   const config::values& node = options.inside();
   const std::string address = address_of(node);
   if (address.ends_with(":0")) return unreached(node, "gmcast.listen_addr names no port");
-  mesh::visitor_request wish;
-  wish.asks_links = true;
-  wish.options = wire::settings_wanted;
   running_node failed{running_node::state::unasked, ""};
   for (const engine::common_settings& way : ways_to_speak(node)) {
     const std::optional<visitor> who = visitor_by(options, way);
     if (!who) continue;
     auto line = caller::dial(address, who->dial_patience);
     if (!line) return unreached(node, address + " cannot be reached: " + link::printable(line.error().text));
-    auto said = ask_over(std::move(*line), *who, wish, who->patience);
+    auto said = ask_over(std::move(*line), *who, links_wish(wire::settings_wanted), who->patience);
     if (said && said->name != node.name && !may_be_renamed)
       return {running_node::state::unasked,
               "the node at " + address + " is '" + link::printable(said->name) + "', and not this one"};

@@ -2,7 +2,6 @@
 // node started, so the way that the file names is not the only one that is tried.
 #pragma once
 
-#include <optional>
 #include <string>
 
 #include "engine/status/security_facts.hpp"

@@ -276,16 +276,6 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
 
 }  // namespace
 
-std::vector<base::options::assignment> sst_script_lines(const std::string& path) {
-  const my_cnf file =
-      read_my_cnf(path, [](std::string_view group) { return group == "sst"; }).value_or(my_cnf());
-  std::vector<base::options::assignment> lines;
-  lines.reserve(file.settings.size());
-  for (const my_cnf::setting& one : file.settings)
-    lines.push_back({variable_of(one.name), one.value.value_or("")});
-  return lines;
-}
-
 // MariaDB's script overrides only `databases-exclude`.
 std::vector<finding> examine_backup_filters(const std::vector<base::options::assignment>& lines,
                                             const std::string& path) {

@@ -21,9 +21,6 @@ struct server_findings {
   std::string socket{};  ///< for its clients; empty = the default
 };
 
-/// The lines of `[sst]` in this file, and in those that it includes.
-[[nodiscard]] std::vector<base::options::assignment> sst_script_lines(const std::string& path);
-
 /// Options for backups in this file, which also leave tables out of an SST by mariabackup. `lines`: as below.
 [[nodiscard]] std::vector<tls::finding> examine_backup_filters(
     const std::vector<base::options::assignment>& lines, const std::string& path);

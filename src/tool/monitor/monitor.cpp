@@ -113,14 +113,13 @@ namespace hauberk::tool {
 
 int run_monitor(const monitor_request& request) {
   const logger log("info");
-  const auto failed = [&](const error& why) { return log.said(exit_code_of(why.code), why.text); };
   const signals watched([] { std::_Exit(done); }, {});  // there is nothing to save, and nobody to tell
 
   if (std::isnan(request.interval_seconds)) return log.said(bad_usage, "--interval: expected a number");
   const auto options = read_options(request.config_file, request.options);
-  if (!options) return failed(options.error());
+  if (!options) return log.said(options.error());
   const auto peers = monitor::with_ports(request.peers.empty() ? options->inside().peers : request.peers);
-  if (!peers) return failed(peers.error());
+  if (!peers) return log.said(peers.error());
   monitor::credentials certificates(*options, request);
   if (const auto loaded = certificates.load(); !loaded)
     return log.said(exit_code_of_service(loaded.error(), *options), loaded.error().text);
@@ -129,7 +128,7 @@ int run_monitor(const monitor_request& request) {
   if (const auto bound =
           web.listen("--listen", request.listen, request.tls_cert.empty() ? this_machine : by_certificate);
       !bound)
-    return failed(bound.error());
+    return log.said(bound.error());
 
   monitor::service service(request, *options, certificates, *peers);
   service.update();

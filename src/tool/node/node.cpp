@@ -36,13 +36,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-result<int> open_to_read(const std::string& path, const char* what) {
-  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  if (file >= 0) return file;
-  return error{errc::bad_file,
-               std::string("cannot open ") + what + " '" + path + "': " + std::strerror(errno)};
-}
-
 result<std::unique_ptr<source>> open_source(const node_request& what, const config& options) {
   using made = std::unique_ptr<source>;
   if (what.count > 0)
@@ -51,9 +44,11 @@ result<std::unique_ptr<source>> open_source(const node_request& what, const conf
   const auto line_bytes_max = base::options::parse_size(options.get("repl.max_ws_size").value()).value();
   if (what.send_file.empty())
     return made(std::make_unique<line_source>(::dup(STDIN_FILENO), "standard input", line_bytes_max));
-  const auto file = open_to_read(what.send_file, "the file to send");
-  if (!file) return file.error();
-  return made(std::make_unique<line_source>(*file, what.send_file, line_bytes_max));
+  const int file = ::open(what.send_file.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0)
+    return error{errc::bad_file,
+                 "cannot open the file to send '" + what.send_file + "': " + std::strerror(errno)};
+  return made(std::make_unique<line_source>(file, what.send_file, line_bytes_max));
 }
 
 /// What the threads tell each other.
@@ -114,8 +109,8 @@ class node {
 
  private:
   void send_and_leave(group& seat, source& input) {
-    const auto sent = send_all(seat, input, feed_, state_.leave, log_.hook());
-    if (!sent) send_failure_ = log_.said(exit_code_of(sent.error().code), sent.error().text);
+    const auto sent = send_all(seat, input, feed_, state_.leave, log_);
+    if (!sent) send_failure_ = log_.said(sent.error());
     while (what_.stay && sent && state_.leave.wait(-1ms)) continue;
     // Who asked to leave by a signal does not wait long; the end of the input may, for what is in flight.
     const auto limit = state_.leave.requested() ? 10s : 60s;
@@ -214,9 +209,6 @@ class node {
 
 int run_node(const node_request& what) {
   logger log(what.log_level, what.log_json);
-  const auto failed = [&](const error& problem) {
-    return log.said(exit_code_of(problem.code), problem.text);
-  };
   shared state;
   waiting_force waiting;
   const signals watched(
@@ -234,22 +226,22 @@ int run_node(const node_request& what) {
 
   const auto options =
       read_options(what.config_file, what.options, what.bootstrap ? "pc.bootstrap=yes" : "", purpose::run);
-  if (!options) return failed(options.error());
-  if (const auto allowed = check_beside_server(*options); !allowed) return failed(allowed.error());
+  if (!options) return log.said(options.error());
+  if (const auto allowed = check_beside_server(*options); !allowed) return log.said(allowed.error());
   auto input = open_source(what, *options);
-  if (!input) return failed(input.error());
+  if (!input) return log.said(input.error());
   state.input = input->get();
 
   host hooks;
-  hooks.write = log.hook_with_fields();
+  hooks.write = log;
   hooks.waits = [&](std::function<result<void>()> force) { waiting.set(std::move(force)); };
   auto seat = group::join(*options, std::nullopt, std::move(hooks));
-  if (!seat) return failed(seat.error());
+  if (!seat) return log.said(seat.error());
   state.is_member = true;
   http::server metrics;  // in plaintext, as Prometheus expects by default
   if (!what.metrics.empty()) {
     if (const auto bound = metrics.listen("--metrics", what.metrics, http::server::access::anybody); !bound)
-      return failed(bound.error());
+      return log.said(bound.error());
     metrics.serve([&seat](const std::string& path) -> std::optional<http::document> {
       if (path != "/metrics") return std::nullopt;
       return http::document{"text/plain; version=0.0.4", seat->prometheus()};

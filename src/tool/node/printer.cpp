@@ -29,10 +29,6 @@ std::string compact(const json& what) {
   return what.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
 }
 
-std::string_view text_of(std::span<const std::byte> bytes) {
-  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
-}
-
 /// What a terminal can show as it is; control characters as \xNN, so that no payload can steer the terminal.
 std::string harmless(std::string_view text) {
   if (std::none_of(text.begin(), text.end(), base::is_control)) return std::string(text);
@@ -143,7 +139,7 @@ line printer::operator()(const policy& what) const {
 
 line printer::operator()(const message& what) {
   const std::string position = std::to_string(what.position);
-  const std::string_view payload = text_of(what.payload);
+  const std::string_view payload = what.text();
   if (!json_) {
     line text = position + ' ' + harmless(what.sender) + ": ";
     return text.append(harmless(payload)) + '\n';

@@ -2,41 +2,25 @@
 
 #include <chrono>
 #include <optional>
+#include <utility>
 
 namespace hauberk::tool {
 namespace {
 
 using namespace std::chrono_literals;
 
-/// Says once that there is no quorum, and once that there is one again.
-class quorum_words {
- public:
-  explicit quorum_words(const std::function<void(log_level, std::string_view)>& say) : say_(say) {}
-
-  void lost() {
-    if (!told_) say_(log_level::warning, "not primary: sending waits until there is a quorum again");
-    told_ = true;
-  }
-  void back() {
-    if (told_) say_(log_level::info, "primary again: sending goes on");
-    told_ = false;
-  }
-
- private:
-  const std::function<void(log_level, std::string_view)>& say_;
-  bool told_ = false;
-};
-
-/// False when the group is closed.
-result<bool> offer(group& to, feed& through, const stop& until, quorum_words& words) {
+/// False when the group is closed. `lacks_quorum`: as the log has last said.
+result<bool> offer(group& to, feed& through, const stop& until, const logger& log, bool& lacks_quorum) {
   const auto accepted = through.offer([&](const batch& payloads) { return to.broadcast(payloads); });
   if (accepted) {
-    if (*accepted) words.back();
+    if (*accepted && std::exchange(lacks_quorum, false))
+      log(log_level::info, "primary again: sending goes on");
   } else if (accepted.error().code == errc::window_full) {
     const auto waited = to.wait_writable(through.offered_bytes(), 100ms);
     return waited || waited.error().code != errc::closed;
   } else if (accepted.error().code == errc::not_primary) {
-    words.lost();
+    if (!std::exchange(lacks_quorum, true))
+      log(log_level::warning, "not primary: sending waits until there is a quorum again");
     (void)until.wait(50ms);
   } else if (accepted.error().code == errc::closed) {
     return false;
@@ -48,9 +32,8 @@ result<bool> offer(group& to, feed& through, const stop& until, quorum_words& wo
 
 }  // namespace
 
-result<void> send_all(group& to, source& from, feed& through, const stop& until,
-                      const std::function<void(log_level, std::string_view)>& say) {
-  quorum_words words(say);
+result<void> send_all(group& to, source& from, feed& through, const stop& until, const logger& log) {
+  bool lacks_quorum = false;
   std::optional<error> failure;
   while (!until.requested() && !to.closed()) {
     switch (through.next(failure || from.is_over())) {
@@ -61,7 +44,7 @@ result<void> send_all(group& to, source& from, feed& through, const stop& until,
           failure = payloads.error();
         break;
       case feed::step::send:
-        if (const auto goes_on = offer(to, through, until, words); !goes_on)
+        if (const auto goes_on = offer(to, through, until, log, lacks_quorum); !goes_on)
           return goes_on.error();
         else if (!*goes_on)
           return {};

@@ -31,14 +31,6 @@ variables variables_in(const assignments& lines) {
   return all;
 }
 
-variables script_variables(const std::string& path) {
-  variables all;
-  const my_cnf file =
-      read_my_cnf(path, [](std::string_view group) { return group == "sst"; }).value_or(my_cnf());
-  for (const my_cnf::setting& one : file.settings) all[variable_of(one.name)] = one.value.value_or("");
-  return all;
-}
-
 /// What the provider is given: the options in the cluster's address, and then its own.
 assignments provider_options_in(variables set) {
   assignments all =
@@ -135,7 +127,7 @@ result<std::string> for_server(const to_galera_request& what, const config& read
   const auto options = options_for_galera(provider_options_in(set), read, host->find(':') != host->npos);
   if (!options) return options.error();
   copying sst;
-  const variables script = script_variables(what.config_file);
+  const variables script = variables_in(sst_script_lines(what.config_file));
   open_script_port(set, script, *host, sst);
   if (auto done = node.encrypted ? encrypt_script(set, script, node.security, sst) : result<void>(); !done)
     return done.error();

@@ -77,10 +77,7 @@ poller::outcome poller::request(visitor identity, const std::string& address) {
   auto line = caller::dial(address, step_patience);
   if (!line) return {line.error(), false};
   identity.patience = step_patience;
-  mesh::visitor_request wish;
-  wish.asks_links = true;
-  wish.options = wire::node_report_wanted;
-  auto said = ask_over(std::move(*line), identity, wish, step_patience);
+  auto said = ask_over(std::move(*line), identity, links_wish(wire::node_report_wanted), step_patience);
   if (!said) return {said.error(), true};
   clean(*said);
   if (const errc reason = reason_of(said->last); reason != errc::ok && reason != errc::not_primary)

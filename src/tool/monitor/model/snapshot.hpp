@@ -71,7 +71,7 @@ struct member_status {
   std::string problem;         ///< why it gives none
   std::optional<std::uint64_t> behind;  ///< positions that it lacks
 
-  /// Null if it does not answer, or its version is too old.
+  /// Null if it does not answer.
   [[nodiscard]] const wire::node_report* numbers() const {
     return own && own->said.report ? &*own->said.report : nullptr;
   }
@@ -160,9 +160,7 @@ struct snapshot {
   std::vector<finding> findings;  ///< the worst first
 
   [[nodiscard]] std::size_t primaries() const {
-    std::size_t count = 0;
-    for (const side& each : sides) count += each.speaker->is_primary() ? 1U : 0U;
-    return count;
+    return static_cast<std::size_t>(std::ranges::count_if(sides, &reading::is_primary, &side::speaker));
   }
   /// The members of the primary view; 0 without one.
   [[nodiscard]] std::size_t size() const {
