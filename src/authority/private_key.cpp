@@ -36,9 +36,7 @@ secret_text pem_of(const EVP_PKEY* key, const secret_text& passphrase) {
       PEM_write_bio_PKCS8PrivateKey(out.get(), key, lock, passphrase.text.data(),
                                     static_cast<int>(passphrase.text.size()), nullptr, nullptr) != 1)
     return {};
-  char* bytes = nullptr;
-  const long size = BIO_get_mem_data(out.get(), &bytes);
-  return secret_text(std::string(bytes, static_cast<std::size_t>(size)));
+  return secret_text(text_in(out.get()));
 }
 
 }  // namespace hauberk::tls

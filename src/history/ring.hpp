@@ -102,6 +102,11 @@ class ring final : public durable_store {
    public:
     /// The next record; nothing at the end. Errors: of the disk; refused: damaged, or overwritten meanwhile.
     [[nodiscard]] result<std::optional<past>> next();
+    /// The same for who takes an error for the end.
+    [[nodiscard]] std::optional<past> next_sound() {
+      auto one = next();
+      return one ? std::move(*one) : std::nullopt;
+    }
     /// In which the entry before its first record stands.
     [[nodiscard]] const uuid& history() const { return history_; }
 

@@ -65,11 +65,7 @@ replica::view_ptr ring::line_after(position_t position) const {
   if (first() == 0 || position + 1 < first() || position >= last_) return nullptr;
   const auto line = std::make_shared<replica::view>();
   line->history = history_;
-  for (cursor records = read(position + 1);;) {
-    const auto one = records.next();
-    if (!one) return line;
-    const std::optional<past>& record = *one;
-    if (!record) return line;
+  for (cursor records = read(position + 1); const auto record = records.next_sound();) {
     for (const replica::order_item& item : record->what.items) {
       const auto* const view = std::get_if<replica::order_view>(&item);
       if (view == nullptr || view->what->history != history_) continue;
@@ -77,6 +73,7 @@ replica::view_ptr ring::line_after(position_t position) const {
       line->forks = view->what->forks;
     }
   }
+  return line;
 }
 
 // Records are read forwards only. So it looks at ever longer ends, and not at all of a large file.
@@ -86,9 +83,8 @@ replica::view_ptr ring::newest_view() const {
   for (position_t from = last_ + 1, span = shortest_end; first() != 0 && from > first() && !newest;
        span *= 2) {
     from -= std::min(span, from - first());
-    cursor records = read(from);
-    for (auto one = records.next(); one && *one; one = records.next()) {
-      for (const replica::order_item& item : (*one)->what.items)
+    for (cursor records = read(from); const auto record = records.next_sound();) {
+      for (const replica::order_item& item : record->what.items)
         if (const auto* const view = std::get_if<replica::order_view>(&item)) newest = view->what;
     }
   }
@@ -97,21 +93,17 @@ replica::view_ptr ring::newest_view() const {
 
 bool ring::has_voter_after(position_t position, const std::string& name) const {
   if (first() == 0 || position >= last_) return false;
-  for (cursor records = read(std::max(position + 1, first()));;) {
-    const auto one = records.next();
-    if (!one) return false;
-    const std::optional<past>& record = *one;
-    if (!record) return false;
+  for (cursor records = read(std::max(position + 1, first())); const auto record = records.next_sound();) {
     position_t at = record->first();
     for (const replica::order_item& item : record->what.items) {
       const auto* const view = std::get_if<replica::order_view>(&item);
-      const auto* const run = std::get_if<replica::order_run>(&item);
       const replica::member* const voter =
           view != nullptr && at > position ? view->what->find_name(name) : nullptr;
       if (voter != nullptr && voter->weight > 0) return true;
-      at += run != nullptr ? run->count : 1;
+      at += replica::count_of(item);
     }
   }
+  return false;
 }
 
 position_t ring::first_in_later_segment(position_t position) const {

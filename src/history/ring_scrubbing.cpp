@@ -53,13 +53,8 @@ bool ring::has_sound_copies() const {
 
 position_t ring::readable_upto(position_t from) const {
   position_t reached = from - 1;
-  for (cursor records = read(from);;) {
-    const auto one = records.next();
-    if (!one) return reached;
-    const std::optional<past>& record = *one;
-    if (!record) return reached;
-    reached = record->last();
-  }
+  for (cursor records = read(from); const auto record = records.next_sound();) reached = record->last();
+  return reached;
 }
 
 void ring::pass_over_damage(position_t from) {

@@ -10,12 +10,6 @@ position_t kept_by(const replica::view& by, const recovered_position& newest) {
   return fork == by.forks.end() ? 0 : fork->position;
 }
 
-const uuid& history_before(const replica::view& by, position_t at) {
-  const auto fork =
-      std::ranges::find_if(by.forks, [&](const recovered_position& one) { return at <= one.position + 1; });
-  return fork == by.forks.end() ? by.history : fork->history;
-}
-
 bool is_older(const replica::view& by, const replica::view_ptr& decided) {
   return decided && by.number < decided->number && decided->goes_on_from(by.history);
 }
@@ -40,7 +34,7 @@ result<void> settle(store& in, const replica::view& by) {
 result<void> keep(store& in, replica::past what, const replica::view& by) {
   if (in.last() != 0 && what.last() <= in.last()) return {};
   if (in.last() == 0 || what.first() > in.last() + 1)  // what is missing has left the log
-    in.clear(history_before(by, what.first()));
+    in.clear(by.history_at(what.first() - 1));
   return in.append(in.last() != 0 && what.first() <= in.last() ? what.from(in.last() + 1) : std::move(what));
 }
 

@@ -34,8 +34,6 @@ class store {
 
 /// Up to where a store whose newest entry is that agrees with the history that `by` is in; 0 = nowhere.
 [[nodiscard]] position_t kept_by(const replica::view& by, const recovered_position& newest);
-/// The history, on the line of `by`, that the entry before `at` is of.
-[[nodiscard]] const uuid& history_before(const replica::view& by, position_t at);
 /// A member that catches up may be in a view that is older than `decided`, which its state file has (null: it
 /// has none), and than its history file: that says nothing about the rest.
 [[nodiscard]] bool is_older(const replica::view& by, const replica::view_ptr& decided);

@@ -37,10 +37,7 @@ void link::machine::advance() {
   if (now_in == state::down) return;
   if (now_in == state::securing) {
     const auto done = pipe.handshake();
-    if (!done) {
-      go_down({done.error().code, where() + done.error().text}, pipe.told_by_peer(), pipe.failed_check());
-      return;
-    }
+    if (!done) return go_down_failed(done.error());
     if (!*done) return;
     now_in = state::greeting;
     if (pipe.chosen() == 1) by = &*how.prepared;
@@ -53,15 +50,8 @@ void link::machine::read_frames() {
   while (now_in != state::down) {
     const auto space = reader.space();
     const auto got = pipe.read(space);
-    if (!got) {
-      const auto& why = got.error();
-      if (why.code == errc::closed) {
-        go_down_cut(why.text + " without a goodbye");
-      } else {
-        go_down({why.code, where() + why.text}, pipe.told_by_peer(), pipe.failed_check());
-      }
-      return;
-    }
+    if (!got && got.error().code == errc::closed) return go_down_cut(got.error().text + " without a goodbye");
+    if (!got) return go_down_failed(got.error());
     if (*got == 0) return;
     if (!std::exchange(has_read, true) && tls::is_of_galera(space.first(*got)))
       return fail(errc::refused, tls::galera_words(), tls::check::foreign);

@@ -68,6 +68,9 @@ struct link::machine {
   [[nodiscard]] silence heard_so_far() const;
   [[nodiscard]] std::string missing() const { return now_in == state::up ? "" : words_for(heard_so_far()); }
   void go_down_cut(const std::string& words);
+  void go_down_failed(const error& why) {
+    go_down({why.code, where() + why.text}, pipe.told_by_peer(), pipe.failed_check());
+  }
 
   const settings how;
   std::unique_ptr<settings> newest;  ///< certificates that were loaded after this link was begun

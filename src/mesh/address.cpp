@@ -22,12 +22,9 @@ std::optional<host_port> split_address(std::string_view text) {
   }
   const bool printable = std::ranges::all_of(host, [](char c) { return c > ' ' && c < '\x7f' && c != ']'; });
   if (!printable) return std::nullopt;
-  unsigned number = 0;
-  const auto [stop, problem] = std::from_chars(port.data(), port.data() + port.size(), number);
-  if (problem != std::errc{} || stop != port.data() + port.size() || number > 65535) {
-    return std::nullopt;
-  }
-  return host_port{std::string(host), static_cast<std::uint16_t>(number)};
+  const auto number = base::options::parse_number(port);
+  if (!number || *number > 65535) return std::nullopt;
+  return host_port{std::string(host), static_cast<std::uint16_t>(*number)};
 }
 
 bool is_wildcard(std::string_view host) {

@@ -26,10 +26,9 @@ std::uint64_t book::begin(const std::string& address, book_entry& entry) {
 }
 
 std::optional<std::string> book::finish(std::uint64_t token) {
-  const auto at = dials_.find(token);
-  if (at == dials_.end()) return std::nullopt;
-  const std::string address = std::move(at->second);
-  dials_.erase(at);
+  const auto dial = dials_.extract(token);
+  if (!dial) return std::nullopt;
+  const std::string& address = dial.mapped();
   book_entry* entry = find(address);
   if (entry == nullptr || entry->pending != token) return std::nullopt;
   entry->pending = 0;

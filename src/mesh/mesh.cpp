@@ -1,5 +1,3 @@
-// The state machine behind mesh.hpp. What is known about addresses is in the book; what is known about
-// processes and the links to them is here.
 #include "mesh/mesh.hpp"
 
 #include <algorithm>
@@ -12,7 +10,6 @@
 namespace hauberk::mesh {
 namespace {
 
-// Renewals that follow from one reload are spread out.
 // A link by a policy that was given up lasts this long at most.
 constexpr base::duration given_up_max = std::chrono::seconds(10);
 

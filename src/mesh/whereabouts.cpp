@@ -85,18 +85,13 @@ void mesh::machine::guess(time_point due, const uuid& process, const std::string
 // `old` listened at `address`, where `by` answers now: it is dead. Seeds that led to it lead to its
 // successor.
 void mesh::machine::displace(const uuid& old, const uuid& by, const std::string& address) {
-  auto& all = addresses.all();
-  for (auto at = all.begin(); at != all.end();) {
-    book_entry& entry = at->second;
-    if (entry.owner == old && at->first != address && !entry.is_seed) {
-      at = all.erase(at);
-      continue;
-    }
-    if (entry.owner == old) {
-      entry.owner = by;
-      entry.is_announced = false;
-    }
-    ++at;
+  std::erase_if(addresses.all(), [&](const auto& one) {
+    return one.second.owner == old && one.first != address && !one.second.is_seed;
+  });
+  for (auto& [other, entry] : addresses.all()) {
+    if (entry.owner != old) continue;
+    entry.owner = by;
+    entry.is_announced = false;
   }
   if (is_linked(old)) {
     processes[old].is_displaced = true;  // its link is about to break: say so then
@@ -132,19 +127,13 @@ void mesh::machine::learn(time_point now, const peer_address& told, const std::s
 }
 
 void mesh::machine::drop_addresses(time_point now, const uuid& process) {
-  auto& all = addresses.all();
-  for (auto at = all.begin(); at != all.end();) {
-    book_entry& entry = at->second;
-    if (entry.owner == process && !entry.is_seed) {
-      at = all.erase(at);
-      continue;
-    }
-    if (entry.owner == process) {
-      entry.owner = {};
-      entry.is_announced = false;
-      entry.due = std::max(entry.due, now);
-    }
-    ++at;
+  std::erase_if(addresses.all(),
+                [&](const auto& one) { return one.second.owner == process && !one.second.is_seed; });
+  for (auto& [address, entry] : addresses.all()) {
+    if (entry.owner != process) continue;
+    entry.owner = {};
+    entry.is_announced = false;
+    entry.due = std::max(entry.due, now);
   }
 }
 

@@ -26,7 +26,6 @@ bool is_local(const boost::system::error_code& problem) {
 dialling::dialling(hub& shared, asio::io_context& context, std::uint64_t token, std::string address,
                    transport::adaption adapt)
     : hub_(shared),
-      context_(context),
       strand_(asio::make_strand(context)),
       socket_(strand_),
       timer_(strand_),

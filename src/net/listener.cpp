@@ -49,12 +49,7 @@ result<void> listener::open(const tcp::endpoint& at, const std::string& written,
   boost::system::error_code ignored;
   acceptor_.set_option(tcp::acceptor::reuse_address(true), ignored);
   if (at.protocol() == tcp::v6()) acceptor_.set_option(asio::ip::v6_only(!also_v4), ignored);
-  if (hub_.how.receive_buffer_bytes > 0) {  // accepted sockets inherit them, and the window with them
-    acceptor_.set_option(socket::receive_buffer_size(hub_.how.receive_buffer_bytes), ignored);
-  }
-  if (hub_.how.send_buffer_bytes > 0) {
-    acceptor_.set_option(socket::send_buffer_size(hub_.how.send_buffer_bytes), ignored);
-  }
+  set_buffers(acceptor_, hub_.how);
   acceptor_.non_blocking(true, ignored);
   acceptor_.bind(at, problem);
   if (!problem) acceptor_.listen(asio::socket_base::max_listen_connections, problem);

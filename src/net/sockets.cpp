@@ -35,13 +35,7 @@ boost::system::error_code open(socket& made, parent_only& mark, const tcp::endpo
     ::close(fd);
     return problem;
   }
-  boost::system::error_code ignored;  // the kernel's own sizes are no reason not to connect
-  if (how.receive_buffer_bytes > 0) {
-    made.set_option(socket::receive_buffer_size(how.receive_buffer_bytes), ignored);
-  }
-  if (how.send_buffer_bytes > 0) {
-    made.set_option(socket::send_buffer_size(how.send_buffer_bytes), ignored);
-  }
+  set_buffers(made, how);
   return {};
 }
 

@@ -25,6 +25,14 @@ using timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 [[nodiscard]] std::string host_of(const tcp::endpoint& at);
 [[nodiscard]] std::string text_of(const tcp::endpoint& at);
 
+/// The kernel's own sizes are no reason to fail. Accepted sockets inherit them, and the window with them.
+void set_buffers(auto& of, const settings& how) {
+  boost::system::error_code ignored;
+  if (how.receive_buffer_bytes > 0)
+    of.set_option(socket::receive_buffer_size(how.receive_buffer_bytes), ignored);
+  if (how.send_buffer_bytes > 0) of.set_option(socket::send_buffer_size(how.send_buffer_bytes), ignored);
+}
+
 /// A fresh socket for `to`, close-on-exec, marked by `mark`, and with the kernel buffers of `how`.
 [[nodiscard]] boost::system::error_code open(socket& made, parent_only& mark, const tcp::endpoint& to,
                                              const settings& how);

@@ -1,4 +1,3 @@
-// The tables of names that we allow, and the reading of the five options that choose among them.
 #include "tls/algorithms.hpp"
 
 #include <algorithm>

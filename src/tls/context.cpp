@@ -3,7 +3,6 @@
 #include "tls/context.hpp"
 
 #include <openssl/bn.h>
-#include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -14,6 +13,7 @@
 #include "tls/algorithms.hpp"
 #include "tls/diagnosis/cause.hpp"
 #include "tls/files/material.hpp"
+#include "tls/files/pem_file.hpp"
 #include "tls/policy.hpp"
 #include "tls/rehearsal.hpp"
 #include "tls/trust/anchors.hpp"
@@ -64,16 +64,6 @@ std::string anchors_text(const material& read) {
   }
   if (read.anchors.size() > 3) text += " or " + std::to_string(read.anchors.size() - 3) + " more";
   return text;
-}
-
-std::string joined_pem(const std::vector<x509_ptr>& all) {
-  const bio_ptr text(BIO_new(BIO_s_mem()));
-  HAUBERK_ASSERT(text != nullptr, "out of memory");
-  for (const x509_ptr& one : all)
-    HAUBERK_ASSERT(PEM_write_bio_X509(text.get(), one.get()) == 1, "out of memory");
-  char* bytes = nullptr;
-  const long count = BIO_get_mem_data(text.get(), &bytes);
-  return {bytes, static_cast<std::size_t>(count)};
 }
 
 void apply_rules(X509_VERIFY_PARAM* rules, const settings& from, bool looks_up) {
@@ -325,7 +315,7 @@ result<context> context::load(const settings& from, std::int64_t now, const base
   made->policy = policy_text_of(from, *read, *spoken, made->who.text(made->checks_names));
   if (auto good = check_size(made->policy, from); !good) return good.error();
   made->anchors = anchors_text(*read);
-  made->anchors_pem = joined_pem(read->anchors);
+  for (const x509_ptr& anchor : read->anchors) made->anchors_pem += pem_of(anchor.get());
   for (const x509_ptr& anchor : read->anchors) made->trusted.push_back(describe(anchor.get()));
   if (auto good = check_dates(from, made->own, now); !good) return good.error();
   const x509_store_ptr store = make_store(*read, chosen.all, from);
@@ -358,17 +348,7 @@ result<context> context::load(const settings& from, std::int64_t now, const base
 
 context context::with_lists(const std::vector<base::buffer>& told) const {
   auto made = std::make_shared<state>();
-  made->own = state_->own;
-  made->shared_pair = state_->shared_pair;
-  made->checks_names = state_->checks_names;
-  made->who = state_->who;
-  made->rules = state_->rules;
-  made->needs_lists = state_->needs_lists;
-  made->rekey = state_->rekey;
-  made->policy = state_->policy;
-  made->anchors = state_->anchors;
-  made->anchors_pem = state_->anchors_pem;
-  made->trusted = state_->trusted;
+  static_cast<context_basis&>(*made) = *state_;
   made->from = state_->from;
   chosen_lists chosen = choose_lists(made->from->on_file, told, made->from->read);
   const x509_store_ptr store = make_store(made->from->read, chosen.all, made->from->from);
@@ -431,11 +411,7 @@ const rekey_limits& context::rekey() const { return state_->rekey; }
 const std::string& context::policy_text() const { return state_->policy; }
 
 std::string sha256_hex(std::string_view bytes) {
-  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
-  unsigned size = 0;
-  HAUBERK_ASSERT(EVP_Digest(bytes.data(), bytes.size(), digest.data(), &size, EVP_sha256(), nullptr) == 1,
-                 "SHA-256 must work");
-  return hex(digest.data(), size);
+  return base::hex(std::as_bytes(std::span<const char>(sha256(bytes))));
 }
 
 }  // namespace hauberk::tls

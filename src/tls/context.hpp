@@ -13,8 +13,6 @@
 #include "tls/settings.hpp"
 #include "tls/trust/lists.hpp"
 
-struct ssl_ctx_st;
-
 namespace hauberk::tls {
 
 /// What a certificate says, for people and for the identity rule.

@@ -1,10 +1,10 @@
-// Conversions from OpenSSL's types to ours.
 #include "tls/openssl.hpp"
 
 #include <openssl/asn1.h>
 #include <openssl/conf.h>
 #include <openssl/objects.h>
 
+#include <openssl/sha.h>
 #include <array>
 
 #include "base/assert.hpp"
@@ -38,14 +38,18 @@ result<void> check_library() {
                                      ", forbids it, or names no provider that has it");
 }
 
+std::string text_in(BIO* memory) {
+  char* bytes = nullptr;
+  const long size = BIO_get_mem_data(memory, &bytes);
+  return size > 0 ? std::string(bytes, static_cast<std::size_t>(size)) : std::string();
+}
+
 std::string name_text(const X509_NAME* name) {
   const bio_ptr out(BIO_new(BIO_s_mem()));
   HAUBERK_ASSERT(out != nullptr, "out of memory");
   X509_NAME_print_ex(out.get(), name, 0, XN_FLAG_RFC2253 & ~static_cast<unsigned long>(ASN1_STRFLGS_ESC_MSB));
-  char* bytes = nullptr;
-  const long size = BIO_get_mem_data(out.get(), &bytes);
-  if (size <= 0) return "(empty name)";
-  return {bytes, static_cast<std::size_t>(size)};
+  const std::string text = text_in(out.get());
+  return text.empty() ? "(empty name)" : text;
 }
 
 std::string short_name(const X509_NAME* name) {
@@ -80,6 +84,14 @@ std::string date_text(std::int64_t seconds) {
 
 std::string hex(const unsigned char* bytes, std::size_t count) {
   return base::hex(std::as_bytes(std::span(bytes, count)));
+}
+
+std::string sha256(std::string_view bytes) {
+  std::string digest(SHA256_DIGEST_LENGTH, '\0');
+  auto* const into = reinterpret_cast<unsigned char*>(digest.data());
+  HAUBERK_ASSERT(EVP_Digest(bytes.data(), bytes.size(), into, nullptr, EVP_sha256(), nullptr) == 1,
+                 "SHA-256 must work");
+  return digest;
 }
 
 std::string key_words(const EVP_PKEY* key) {

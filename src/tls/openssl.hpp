@@ -53,6 +53,12 @@ using ssl_ptr = std::unique_ptr<SSL, freer<SSL_free>>;
 [[nodiscard]] std::string date_text(std::int64_t seconds);
 
 [[nodiscard]] std::string hex(const unsigned char* bytes, std::size_t count);
+/// The 32 bytes themselves.
+[[nodiscard]] std::string sha256(std::string_view bytes);
+
+/// What was written to a BIO in memory.
+[[nodiscard]] std::string text_in(BIO* memory);
+
 /// "EC P-256", "RSA 2048", "ED25519".
 [[nodiscard]] std::string key_words(const EVP_PKEY* key);
 /// SHA-256 of the DER form, lower-case hex.

@@ -92,23 +92,18 @@ std::string policy_text_of(const settings& from, const material& read, const alg
                            const std::string& identity) {
   std::set<std::string> anchors;
   for (const base::anchor_id& anchor : read.in_policy) anchors.insert(anchor.fingerprint);
-  std::set<std::string> lines;
-  lines.insert("socket.ssl=yes");
-  lines.insert("socket.ssl_anchors=" + base::join(anchors, ","));
-  lines.insert("socket.ssl_cipher=" + base::join(spoken.written, ":"));
-  lines.insert("socket.ssl_groups=" + base::join(spoken.groups, ":"));
-  lines.insert("socket.ssl_identity=" + identity);
-  lines.insert(std::string("socket.ssl_profile=") + (from.rules == profile::strict ? "strict" : "standard"));
-  lines.insert("socket.ssl_versions=" + spoken.versions_text());
-  if (const rekey_limits& keys = from.rekey; keys != rekey_limits{})  // the default says nothing
-    lines.insert("socket.ssl_rekey=" + std::to_string(keys.records) + "," + std::to_string(keys.bytes) +
-                 "B," + std::to_string(keys.age.count()) + "ns");
-  if (!spoken
-           .signatures_are_default)  // nor does this one, so that a policy written before there was it holds
-    lines.insert("socket.ssl_sigalgs=" + base::join(spoken.signatures, ":"));
-  std::string text;
-  for (const std::string& line : lines) text += line + "\n";
-  return text;
+  policy_fields made{{"socket.ssl", "yes"},
+                     {"socket.ssl_anchors", base::join(anchors, ",")},
+                     {"socket.ssl_cipher", base::join(spoken.written, ":")},
+                     {"socket.ssl_groups", base::join(spoken.groups, ":")},
+                     {"socket.ssl_identity", identity},
+                     {"socket.ssl_profile", from.rules == profile::strict ? "strict" : "standard"},
+                     {"socket.ssl_versions", spoken.versions_text()}};
+  // These two say nothing by default, so that a policy holds that was written before they existed.
+  if (const rekey_limits& keys = from.rekey; keys != rekey_limits{})
+    made["socket.ssl_rekey"] = fmt::format("{},{}B,{}ns", keys.records, keys.bytes, keys.age.count());
+  if (!spoken.signatures_are_default) made["socket.ssl_sigalgs"] = base::join(spoken.signatures, ":");
+  return policy_text_of(made);
 }
 
 result<policy_fields> read_policy(std::string_view text) {

@@ -76,9 +76,6 @@ inline constexpr std::size_t frame_bytes_most =
 class reader {
  public:
   explicit reader(std::size_t block_bytes = base::block::usual_bytes);
-  reader(reader&&) noexcept;
-  reader& operator=(reader&&) noexcept;
-  ~reader();
 
   /// From the next frame and the next block on: frames longer than this are an error (at first only
   /// `base::limits` bound them), and blocks have this size.
@@ -94,7 +91,11 @@ class reader {
   [[nodiscard]] result<std::optional<base::buffer>> next();
 
  private:
-  base::block* block_ = nullptr;
+  struct release {
+    void operator()(base::block* done) const { done->release(); }
+  };
+
+  std::unique_ptr<base::block, release> block_;
   std::size_t block_bytes_ = 0, begin_ = 0, end_ = 0;
   std::size_t frame_bytes_max_ = frame_bytes_most;
   std::size_t wanted_ = 0;  ///< of the frame begun at `begin_`, prefix included; 0 = not known yet

@@ -1,5 +1,6 @@
 // Structs to frames. Protobuf writes the head; the tag and length of the payload are appended by hand, and
 // the payload follows by reference: together byte for byte what protobuf itself would have written.
+#include <algorithm>
 #include <boost/endian/conversion.hpp>
 #include <cstring>
 #include <utility>
@@ -48,16 +49,6 @@ void put(Frame& frame, const replica::fetched& what) {
   put_sizes(frame, what.payloads);
 }
 
-/// The place of `seat` in the table of senders; a linear search, as there are few of them.
-std::uint32_t sender_index(Order& into, const std::vector<const base::seat_id*>& known,
-                           const base::seat_id& seat) {
-  for (std::size_t i = 0; i < known.size(); ++i) {
-    if (*known[i] == seat) return static_cast<std::uint32_t>(i);
-  }
-  put(into.add_senders(), seat);
-  return static_cast<std::uint32_t>(known.size());
-}
-
 void put(Frame& frame, const replica::order& what) {
   HAUBERK_ASSERT(what.items.size() <= limits::order_items_max, "an order frame is bounded");
   auto& into = *frame.mutable_order();
@@ -66,14 +57,14 @@ void put(Frame& frame, const replica::order& what) {
   into.set_previous_epoch(what.previous_epoch);
   into.set_entry_epoch(what.entry_epoch);
   for (const base::seat_id& one : what.holders) put(into.add_holders(), one);
-  thread_local std::vector<const base::seat_id*> senders;
+  thread_local std::vector<base::seat_id> senders;  // few, so a linear search will do
   senders.clear();
   std::uint32_t at = 0;
   for (const auto& item : what.items) {
     if (const auto* run = std::get_if<replica::order_run>(&item)) {
-      const std::uint32_t sender = sender_index(into, senders, run->sender);
-      if (sender == senders.size()) senders.push_back(&run->sender);
-      into.add_run_sender(sender);
+      const auto known = std::ranges::find(senders, run->sender);
+      into.add_run_sender(static_cast<std::uint32_t>(known - senders.begin()));
+      if (known == senders.end()) put(into.add_senders(), senders.emplace_back(run->sender));
       into.add_run_first(run->first);
       into.add_run_count(run->count);
     } else {

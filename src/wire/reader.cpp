@@ -23,32 +23,8 @@ static_assert(varint_bytes(frame_bytes_most) <= length_bytes_max);
 
 reader::reader(std::size_t block_bytes) : block_bytes_(std::max<std::size_t>(block_bytes, 16)) {}
 
-reader::reader(reader&& other) noexcept
-    : block_(std::exchange(other.block_, nullptr)),
-      block_bytes_(other.block_bytes_),
-      begin_(std::exchange(other.begin_, 0)),
-      end_(std::exchange(other.end_, 0)),
-      frame_bytes_max_(other.frame_bytes_max_),
-      wanted_(std::exchange(other.wanted_, 0)),
-      checksum_(std::exchange(other.checksum_, std::nullopt)) {}
-
-reader& reader::operator=(reader&& other) noexcept {
-  std::swap(block_, other.block_);
-  std::swap(block_bytes_, other.block_bytes_);
-  std::swap(begin_, other.begin_);
-  std::swap(end_, other.end_);
-  std::swap(frame_bytes_max_, other.frame_bytes_max_);
-  std::swap(wanted_, other.wanted_);
-  std::swap(checksum_, other.checksum_);
-  return *this;
-}
-
-reader::~reader() {
-  if (block_ != nullptr) block_->release();
-}
-
 std::span<std::byte> reader::space() {
-  if (block_ == nullptr) block_ = base::block::allocate(block_bytes_);
+  if (block_ == nullptr) block_.reset(base::block::allocate(block_bytes_));
   const std::size_t begun = end_ - begin_;
   const bool free = block_->is_unique();
   if (begun == 0 && free) begin_ = end_ = 0;
@@ -63,7 +39,7 @@ std::span<std::byte> reader::space() {
     } else {
       base::block* fresh = base::block::allocate(size);
       if (begun > 0) std::memcpy(fresh->data(), block_->data() + begin_, begun);
-      std::exchange(block_, fresh)->release();
+      block_.reset(fresh);
     }
     begin_ = 0;
     end_ = begun;
@@ -105,7 +81,7 @@ result<std::optional<base::buffer>> reader::next() {
   const std::size_t prefix =
       1 + read_varint(begun.subspan(1, std::min(length_bytes_max, wanted_ - 1)))->bytes;
   block_->retain();
-  auto frame = base::buffer::adopt(block_, begun.subspan(prefix, wanted_ - prefix));
+  auto frame = base::buffer::adopt(block_.get(), begun.subspan(prefix, wanted_ - prefix));
   begin_ += wanted_;
   wanted_ = 0;
   return std::optional<base::buffer>(std::move(frame));

@@ -1,4 +1,3 @@
-// From tickets to the replica's numbers and back.
 #include "engine/broadcasts/own_broadcasts.hpp"
 
 #include <algorithm>

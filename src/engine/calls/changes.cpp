@@ -1,4 +1,3 @@
-// One change: asked for, and answered.
 #include "engine/calls/changes.hpp"
 
 #include <utility>

@@ -1,4 +1,3 @@
-// Waiting, and the errors that say why a call has given up.
 #include "engine/calls/waits.hpp"
 
 #include "base/format.hpp"

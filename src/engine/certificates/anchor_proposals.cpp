@@ -1,4 +1,3 @@
-// When the group is asked for the trust anchors that are on file here, and what its answer comes to.
 #include "engine/certificates/anchor_proposals.hpp"
 
 #include <algorithm>

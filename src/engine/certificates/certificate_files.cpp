@@ -1,4 +1,3 @@
-// Loading the certificate files again, and trying once more when that failed.
 #include "engine/certificates/certificate_files.hpp"
 
 #include <algorithm>

@@ -257,6 +257,12 @@ void guard::drop() {
   faces_.prepared = nullptr;
 }
 
+std::vector<protection_ptr> guard::faces::encrypted() const {
+  std::vector<protection_ptr> all{now, prepared};
+  std::erase_if(all, [](const protection_ptr& each) { return each == nullptr || !each->security; });
+  return all;
+}
+
 guard::faces guard::both() const {
   const std::lock_guard hold(mutex_);
   return faces_;

@@ -134,6 +134,9 @@ class guard {
 
   struct faces {
     protection_ptr now, prepared;
+
+    /// Those of the two that are there and have TLS.
+    [[nodiscard]] std::vector<protection_ptr> encrypted() const;
   };
   [[nodiscard]] faces both() const;
   /// What is in force; nothing before the first `load`.

@@ -69,8 +69,7 @@ std::string guard::with_names(std::string text) const {
 // With `mutex_` held. What this node has seen itself comes before what others say.
 anchors_t guard::names_of_anchors() const {
   anchors_t all = file_anchors_;
-  for (const protection_ptr& each : {faces_.now, faces_.prepared})
-    if (each != nullptr && each->security) add_known(all, each->security->anchors_in_policy());
+  for (const protection_ptr& each : faces_.encrypted()) add_known(all, each->security->anchors_in_policy());
   add_known(all, known_anchors_);
   add_known(all, told_anchors_);
   return all;
@@ -78,9 +77,7 @@ anchors_t guard::names_of_anchors() const {
 
 anchors_t guard::anchors() const {
   anchors_t all;
-  const faces has = both();
-  for (const protection_ptr& each : {has.now, has.prepared})
-    if (each != nullptr && each->security) add_known(all, each->security->anchors_in_policy());
+  for (const protection_ptr& each : both().encrypted()) add_known(all, each->security->anchors_in_policy());
   return all;
 }
 

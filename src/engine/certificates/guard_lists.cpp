@@ -52,19 +52,15 @@ std::vector<base::buffer> guard::told() const {
 
 lists_t guard::lists() const {
   lists_t all;
-  const faces has = both();
-  for (const protection_ptr& each : {has.now, has.prepared}) {
-    if (each == nullptr || !each->security) continue;
+  for (const protection_ptr& each : both().encrypted())
     for (const tls::revocation_list& one : each->security->lists())
       if (of_issuer(all, one.id.issuer) == nullptr) all.push_back(one);
-  }
   return all;
 }
 
 bool guard::takes_lists_of(const std::string& issuer) const {
-  const faces has = both();
-  return std::ranges::any_of(std::array{has.now, has.prepared}, [&](const protection_ptr& each) {
-    return each != nullptr && each->security && each->security->list_issuer(issuer) != nullptr;
+  return std::ranges::any_of(both().encrypted(), [&](const protection_ptr& each) {
+    return each->security->list_issuer(issuer) != nullptr;
   });
 }
 
@@ -118,9 +114,7 @@ void guard::follow_lists() {
 // Nobody should miss it: whom it revokes may come in again, if something else vouches for its CA.
 void guard::tell_lost(const told_list& one) const {
   std::string why;
-  const faces has = both();
-  for (const protection_ptr& each : {has.now, has.prepared}) {
-    if (each == nullptr || !each->security) continue;
+  for (const protection_ptr& each : both().encrypted()) {
     const auto judged = each->security->judge_list(one.der, std::time(nullptr));
     if (judged) return;  // there is a newer one
     if (judged.error().code != errc::refused) why = judged.error().text;
@@ -138,8 +132,7 @@ guard::judged_list guard::learn(const base::buffer& list, const std::string& tel
   const faces has = both();
   std::optional<tls::revocation_list> good;
   judged_list made{judgement::forged, {}, "is of no CA that is trusted here", 0};
-  for (const protection_ptr& each : {has.now, has.prepared}) {
-    if (each == nullptr || !each->security) continue;
+  for (const protection_ptr& each : has.encrypted()) {
     auto judged = each->security->judge_list(list, std::time(nullptr));
     if (judged) {
       good = std::move(*judged);
@@ -170,8 +163,7 @@ guard::judged_list guard::learn(const base::buffer& list, const std::string& tel
                               tls::list_words(*good)};  // a copy: not of its block
     all = told();
   }
-  for (const protection_ptr& each : {has.now, has.prepared}) {
-    if (each == nullptr || !each->security) continue;
+  for (const protection_ptr& each : has.encrypted()) {
     protection renewed = *each;
     renewed.security = each->security->with_lists(all);
     const std::uint64_t number = replace(each, std::move(renewed));

@@ -1,4 +1,3 @@
-// What is said about revocation lists, and what follows from one that counts.
 #include "engine/certificates/revocations.hpp"
 
 #include <algorithm>

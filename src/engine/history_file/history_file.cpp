@@ -279,7 +279,7 @@ position_t history_file::last_of(const replica::view& by) const {
 void history_file::add(batch& to, replica::past what) {
   // What is passed over may have the view that began another history.
   if (fed_.position == 0 || what.first() > fed_.position + 1)
-    fed_.history = history::history_before(*to.by, what.first());
+    fed_.history = to.by->history_at(what.first() - 1);
   fed_ = {what.history_after(fed_.history), what.last()};
   to.bytes += bytes_of(what);
   to.records.push_back(std::move(what));

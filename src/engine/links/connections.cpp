@@ -1,4 +1,3 @@
-// Looking at the ends of certificates, by the calendar.
 #include "engine/links/connections.hpp"
 
 #include <algorithm>

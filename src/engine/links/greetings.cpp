@@ -1,4 +1,3 @@
-// The greeting of this node by each policy, and the rules for whoever comes.
 #include "engine/links/greetings.hpp"
 
 #include <ctime>

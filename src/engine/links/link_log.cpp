@@ -1,4 +1,3 @@
-// Chooses the log line for a failed link, and the check by which it is counted.
 #include "engine/links/link_log.hpp"
 
 #include <algorithm>

@@ -34,12 +34,6 @@ std::optional<uuid> links::process_of(net::connection_id id) const {
   return at == peers_.end() ? std::nullopt : std::optional(at->process);
 }
 
-std::vector<net::connection_id> links::connections() const {
-  std::vector<net::connection_id> ids;
-  for (const peer& one : peers_) ids.push_back(one.id);
-  return ids;
-}
-
 std::uint64_t links::sent_bytes(const uuid& process) const {
   const auto at = std::ranges::find(peers_, process, &peer::process);
   return at == peers_.end() ? 0 : at->sent_bytes;

@@ -22,7 +22,6 @@ class links {
   [[nodiscard]] std::optional<net::connection_id> connection_of(const uuid& process) const;
   [[nodiscard]] std::optional<uuid> process_of(net::connection_id id) const;
   [[nodiscard]] std::size_t size() const { return peers_.size(); }
-  [[nodiscard]] std::vector<net::connection_id> connections() const;
   /// The encoded bytes that were queued on the current link to `process`.
   [[nodiscard]] std::uint64_t sent_bytes(const uuid& process) const;
   /// The same for all links to other segments, including those that have ended.

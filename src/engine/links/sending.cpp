@@ -1,4 +1,3 @@
-// Encoding, packing and handing frames to the links.
 #include "engine/links/sending.hpp"
 
 #include "wire/compress.hpp"

@@ -1,4 +1,3 @@
-// What a visitor may ask, and how it gets its answer.
 #include "engine/links/visitors.hpp"
 
 #include <utility>

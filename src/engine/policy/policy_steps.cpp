@@ -1,4 +1,3 @@
-// The steps, one at a time, each of which may load files first.
 #include "engine/policy/policy_steps.hpp"
 
 #include <algorithm>
@@ -7,6 +6,15 @@
 #include "link/greeting.hpp"
 
 namespace hauberk::engine {
+namespace {
+
+result<void> settled(guard& by, const result<protection_ptr>& loaded) {
+  if (!loaded) return loaded.error();
+  by.settle_lists();
+  return {};
+}
+
+}  // namespace
 
 void policy_steps::follow(replica::view_ptr what) {
   wanted_ = std::move(what);
@@ -56,10 +64,7 @@ void policy_steps::load(std::uint64_t prepared_in, const std::string& text) {
   is_loading_ = true;
   strand_.work_beside(
       [this, prepared_in, text] {
-        const auto loaded = prepared_in == 0 ? guard_.load(text) : guard_.prepare(text);
-        if (!loaded) return result<void>(loaded.error());
-        guard_.settle_lists();
-        return result<void>();
+        return settled(guard_, prepared_in == 0 ? guard_.load(text) : guard_.prepare(text));
       },
       [this, prepared_in](const result<void>& done) { hear_loaded(prepared_in, done); });
 }
@@ -171,10 +176,7 @@ void policy_steps::adopt(const mesh::told_policy& told, const std::string& what)
   strand_.work_beside(
       [this, told] {
         if (!told.anchors.empty()) guard_.hear_anchors(told.anchors);
-        const auto loaded = guard_.load(told.text);
-        if (!loaded) return result<void>(loaded.error());
-        guard_.settle_lists();
-        return result<void>();
+        return settled(guard_, guard_.load(told.text));
       },
       [this, text = told.text, what](const result<void>& done) { hear_adopted(text, what, done); });
 }

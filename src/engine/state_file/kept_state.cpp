@@ -1,4 +1,3 @@
-// Reading and writing what a restart needs.
 #include "engine/state_file/kept_state.hpp"
 
 #include <algorithm>

@@ -81,18 +81,6 @@ class writer {
   }
 };
 
-template <typename Number>
-bool read_number(std::string_view text, Number& into) {
-  const auto [end, problem] = std::from_chars(text.data(), text.data() + text.size(), into);
-  return problem == std::errc() && end == text.data() + text.size();
-}
-
-bool read_uuid(std::string_view text, uuid& into) {
-  const auto parsed = parse_uuid(text);
-  if (parsed) into = *parsed;
-  return parsed.has_value();
-}
-
 // The words of one value, one after the other.
 class fields {
  public:
@@ -103,10 +91,16 @@ class fields {
     rest_.remove_prefix(std::min(word.size() + 1, rest_.size()));
     return word;
   }
-  bool read(uuid& into) { return read_uuid(next(), into); }
+  bool read(uuid& into) {
+    const auto parsed = parse_uuid(next());
+    if (parsed) into = *parsed;
+    return parsed.has_value();
+  }
   template <typename Number>
   bool read(Number& into) {
-    return read_number(next(), into);
+    const std::string_view word = next();
+    const auto [end, problem] = std::from_chars(word.data(), word.data() + word.size(), into);
+    return problem == std::errc() && end == word.data() + word.size();
   }
   bool read(bool& into) {
     const std::string_view word = next();
@@ -312,9 +306,7 @@ std::optional<state_slot> parse_state(std::string_view page) {
   if (!lines.starts_with(first_line) || !lines.ends_with('\n')) return std::nullopt;
   lines.remove_prefix(first_line.size());
   draft made;
-  while (!lines.empty()) {
-    const std::string_view line = lines.substr(0, lines.find('\n'));
-    lines.remove_prefix(line.size() + 1);
+  for (const std::string_view line : base::split(lines, '\n')) {
     const std::size_t equals = line.find('=');
     if (equals == std::string_view::npos) return std::nullopt;
     fields values(line.substr(equals + 1));

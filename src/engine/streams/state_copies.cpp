@@ -1,4 +1,3 @@
-// Asking one member after the other for its state.
 #include "engine/streams/state_copies.hpp"
 
 #include <algorithm>

@@ -1,4 +1,3 @@
-// The beginning and the end of a stream on each of the three kinds of threads.
 #include "engine/streams/stream_links.hpp"
 
 #include <stop_token>
@@ -147,7 +146,7 @@ void stream_links::hear_end(const stream_ptr& one, net::connection_id which, err
     });
   strand_.transport->call_after(dials_again_after, [this, weak, which] {
     auto again = weak.lock();
-    if (again && again->id() == which && table_.dial_again(again))
+    if (again && again->id() == which && table_.renumber(again, true))
       strand_.post([this, again = std::move(again)] { dial(again, {}, true); });
   });
 }
@@ -177,7 +176,7 @@ void stream_links::dial_next(const stream_ptr& one, net::connection_id failed, c
   next.failure = next.failure ? error(errc::closed, next.failure->text + "; " + why.text) : why;
   next.is_final = next.is_final && is_final;
   next.addresses.erase(next.addresses.begin());
-  if (next.addresses.empty() || strand_.is_out || !table_.dial_elsewhere(one))
+  if (next.addresses.empty() || strand_.is_out || !table_.renumber(one, false))
     return hear_end(one, failed, *next.failure, next.is_final);
   dial(one, std::move(next));
 }

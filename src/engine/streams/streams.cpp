@@ -1,4 +1,3 @@
-// The table of streams: which connection is whose.
 #include "engine/streams/streams.hpp"
 
 #include <algorithm>
@@ -47,9 +46,6 @@ result<std::shared_ptr<byte_stream>> streams::open(const std::string& peer, cons
   if (made) lasting_[key] = {*made, {}};
   return made;
 }
-
-bool streams::dial_again(const std::shared_ptr<byte_stream>& one) { return renumber(one, true); }
-bool streams::dial_elsewhere(const std::shared_ptr<byte_stream>& one) { return renumber(one, false); }
 
 bool streams::renumber(const std::shared_ptr<byte_stream>& one, bool has_broken) {
   net::connection_id id = 0;

@@ -32,10 +32,10 @@ class streams {
   result<std::shared_ptr<byte_stream>> open(const std::string& peer, const std::string& purpose);
   /// One that came in, or goes on over this connection. Errors: the same.
   result<std::shared_ptr<byte_stream>> accept(net::connection_id id, const mesh::hello& from);
-  /// Another connection for one that broke, to be dialled like the first. False: it has ended.
-  [[nodiscard]] bool dial_again(const std::shared_ptr<byte_stream>& one);
-  /// Another connection in the place of one that did not come up. False: it has ended.
-  [[nodiscard]] bool dial_elsewhere(const std::shared_ptr<byte_stream>& one);
+  /// Another connection, to be dialled like the first: for one that `has_broken`, or else in the place of one
+  /// that
+  /// did not come up. False: it has ended.
+  [[nodiscard]] bool renumber(const std::shared_ptr<byte_stream>& one, bool has_broken);
   /// Those that have none now, with the process at their other end.
   [[nodiscard]] std::vector<std::pair<uuid, std::shared_ptr<byte_stream>>> broken() const;
   [[nodiscard]] bool any_gives_state() const;
@@ -50,7 +50,6 @@ class streams {
   [[nodiscard]] static std::uint64_t token_of(net::connection_id id) { return id & ~mesh::id_of_dial(0); }
 
  private:
-  bool renumber(const std::shared_ptr<byte_stream>& one, bool has_broken);
   result<std::shared_ptr<byte_stream>> add(net::connection_id id, const std::string& peer,
                                            const std::string& purpose, bool opened_here, const uuid& key);
   result<std::shared_ptr<byte_stream>> go_on(net::connection_id id, const mesh::hello& from);

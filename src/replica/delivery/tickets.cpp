@@ -1,4 +1,3 @@
-// A ticket is resolved when its broadcast comes back, or when it is certain that it never will.
 #include "replica/delivery/tickets.hpp"
 
 #include <algorithm>

@@ -1,5 +1,3 @@
-// A leader hands over to a member that would do better, now and then; or at once, if it should not lead at
-// all.
 #include "replica/leadership/placement.hpp"
 
 #include <algorithm>

@@ -83,14 +83,12 @@ bool admission::admissible(candidate& c, view& next) {
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c)) return false;
   if (std::string why = my_.views.newest->refusal_for(asked.terms, my_.log.end()); !why.empty()) {
-    c.is_refused = true;
-    refuse_join(asked.seat, errc::refused, true, std::move(why));
+    refuse_join(c, errc::refused, true, std::move(why));
     return false;
   }
   if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
   if (next.members.size() >= base::limits::members_max) {
-    c.is_refused = true;
-    refuse_join(asked.seat, errc::refused, true,
+    refuse_join(c, errc::refused, true,
                 "the group is full: it has " + std::to_string(base::limits::members_max) + " members");
     return false;
   }
@@ -127,8 +125,7 @@ bool admission::takes_its_name(candidate& c, view& next) {
     // The member may have lost its power, and come back with no file that names its seat. So the seat has to
     // answer first.
     if (old->seat != my_.self && before->echo <= c.beats) return false;
-    c.is_refused = true;
-    refuse_join(asked.seat, errc::name_in_use, true,
+    refuse_join(c, errc::name_in_use, true,
                 "the name " + asked.name + " belongs to a live member of the group (" + old->address +
                     "): give this node another node.name, or stop that one first");
     return false;
@@ -155,9 +152,8 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
       c.asked.line.launches.empty() ? is_counted_keeper : !my_.views.newest->parts_from(c.asked.line);
   const bool has_no_more = has_files_of_this_line && c.asked.recovered.position <= my_.log.end();
   if (!my_.primary.is_backed && !has_no_more) return true;  // see `has_state`
-  c.is_refused = true;
   if (taken_over) {
-    refuse_join(c.asked.seat, errc::state_transfer_needed, true,
+    refuse_join(c, errc::state_transfer_needed, true,
                 "its data go beyond position " + std::to_string(*shared) +
                     ", at which the cluster took over from Galera, and no state file shows that the rest is "
                     "this cluster's: it needs a full state transfer from " +
@@ -165,7 +161,7 @@ bool admission::is_of_other_line(candidate& c, const view& next) {
                 shared, has_no_more);
     return true;
   }
-  refuse_join(c.asked.seat, errc::state_transfer_needed, true,
+  refuse_join(c, errc::state_transfer_needed, true,
               "its state file shows that its version of history " + to_string(c.asked.line.seen.history) +
                   " differs from the group's from position " + std::to_string(*shared + 1) +
                   " on, as after a restore or force: it needs a full state transfer from " +
@@ -183,14 +179,13 @@ bool admission::has_state(candidate& c, const view& next) {
                                                           asked.recovered.position > my_.log.end());
   if (is_ahead && !my_.primary.is_backed) return false;
   if (!asked.arbitrator && !my_.views.newest->continues(asked.recovered)) {
-    c.is_refused = true;
     const std::string has = asked.recovered.position == 0
                                 ? "its state did not begin with this group's history"
                                 : "its state is position " + std::to_string(asked.recovered.position) +
                                       " of history " + to_string(asked.recovered.history) +
                                       ", the group is in " + to_string(my_.history.id) +
                                       ", which does not include it";
-    refuse_join(asked.seat, errc::state_transfer_needed, true,
+    refuse_join(c, errc::state_transfer_needed, true,
                 has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
     return false;
   }
@@ -199,7 +194,7 @@ bool admission::has_state(candidate& c, const view& next) {
     if (!c.is_named && my_.now > c.since + my_.settings.peer_timeout) {
       c.is_named = true;
       refuse_join(
-          asked.seat, errc::refused, false,
+          c, errc::refused, false,
           "its state is position " + std::to_string(from) +
               ", and only arbitrators of the group run, which keep no history: it waits for a member with "
               "data, or needs a state (the position that its application recovered) of at least position " +
@@ -210,8 +205,7 @@ bool admission::has_state(candidate& c, const view& next) {
     return false;
   }
   if (!asked.arbitrator && (from > my_.log.end() || from + 1 < first)) {
-    c.is_refused = true;
-    refuse_join(asked.seat, errc::state_transfer_needed, true,
+    refuse_join(c, errc::state_transfer_needed, true,
                 transfer_words(from > my_.log.end() ? "it says that it has (the log here ends at " +
                                                           std::to_string(my_.log.end()) + ")"
                                                     : "it has",
@@ -231,8 +225,7 @@ bool admission::is_banned(candidate& c) {
   if (is_soon && my_.primary.is_backed) return true;
   const ban* why = my_.views.newest->find_ban(c.asked.name);
   if (why == nullptr) return false;
-  c.is_refused = true;
-  refuse_join(c.asked.seat, errc::evicted, true,
+  refuse_join(c, errc::evicted, true,
               c.asked.name + " was evicted by " + why->by + ": " + why->text +
                   "; a member has to allow that name before it can join");
   return true;
@@ -243,7 +236,7 @@ bool admission::is_put_off(candidate& c) {
   const group_policy& p = my_.views.newest->policy;
   if (p.prepared.empty()) return false;
   if (!std::exchange(c.is_put_off, true)) {
-    refuse_join(c.asked.seat, errc::refused, false,
+    refuse_join(c, errc::refused, false,
                 "the group is about to change its policy, as " + p.by +
                     " asked: joining nodes wait until that is over, which takes a few seconds");
   }
@@ -251,8 +244,7 @@ bool admission::is_put_off(candidate& c) {
 }
 
 bool admission::refuse_copy(candidate& c, const member& original) {
-  c.is_refused = true;
-  refuse_join(c.asked.seat, errc::name_in_use, true,
+  refuse_join(c, errc::name_in_use, true,
               "its state file is a copy of that of " + original.name +
                   ", which is a live member of the group (" + original.address +
                   "): a copied machine needs a node.name, a certificate and an empty node.state_dir of its "
@@ -276,8 +268,7 @@ bool admission::take_in(candidate& c, view& next) {
   next.members.push_back(std::move(m));
   if (next.common_protocol() == 0) {
     next.members.pop_back();
-    c.is_refused = true;
-    refuse_join(asked.seat, errc::refused, true,
+    refuse_join(c, errc::refused, true,
                 "it speaks the protocol versions " + std::to_string(asked.speaks.min) + " to " +
                     std::to_string(asked.speaks.max) + ", this group is in version " +
                     std::to_string(my_.views.newest->protocol) +
@@ -365,13 +356,15 @@ void admission::name_missing_link(candidate& c, const member& m) {
   } else {
     text += ": check that " + m.address + " and " + c.asked.address + " can reach each other";
   }
-  refuse_join(c.asked.seat, errc::refused, false, text);
+  refuse_join(c, errc::refused, false, text);
   out_.send_to(m.seat.process,
                join_refused{c.asked.seat, static_cast<std::uint32_t>(errc::refused), false, text});
 }
 
-void admission::refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
+void admission::refuse_join(candidate& c, errc reason, bool is_final, std::string text,
                             std::optional<position_t> shared, bool keeps_files) {
+  const seat_id& seat = c.asked.seat;
+  if (is_final) c.is_refused = true;
   if (reason == errc::state_transfer_needed && !shared)
     out_.say(
         base::level::info,

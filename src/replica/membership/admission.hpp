@@ -71,7 +71,7 @@ class admission {
   [[nodiscard]] std::string donor_for(const seat_id& joiner, const view& from) const;
   [[nodiscard]] const member* missing_link(const uuid& joiner, const view& next);
   void name_missing_link(candidate& c, const member& m);
-  void refuse_join(const seat_id& seat, errc reason, bool is_final, std::string text,
+  void refuse_join(candidate& c, errc reason, bool is_final, std::string text,
                    std::optional<position_t> shared = {}, bool keeps_files = false);
 
   const member_state& my_;

@@ -1,4 +1,3 @@
-// A member that leaves stays until the others can do without it. When all leave, the leader is the last.
 #include "replica/membership/leaving.hpp"
 
 #include <algorithm>

@@ -1,11 +1,10 @@
-// The leader orders broadcasts whose payloads are complete here, and announces its log. The payloads travel
-// from their senders.
 #include "replica/ordering/ordering.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "replica/ordering/announcement.hpp"
+#include "replica/past.hpp"
 
 namespace hauberk::replica {
 
@@ -129,10 +128,7 @@ void ordering::pump() {
     order m = make_order(my_, first, std::min(last, first + order_entries_max - 1));
     m.holders = my_.holders.seats;
     position_t next = first;
-    for (const order_item& item : m.items) {
-      const auto* run = std::get_if<order_run>(&item);
-      next += run == nullptr ? 1 : run->count;
-    }
+    for (const order_item& item : m.items) next += count_of(item);
     std::vector<uuid> to;
     for (const peer* p : group) {
       followers_.note_announced(*p, next);

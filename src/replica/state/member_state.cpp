@@ -1,4 +1,3 @@
-// Questions about what a member knows.
 #include "replica/state/member_state.hpp"
 
 #include <algorithm>

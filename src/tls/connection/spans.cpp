@@ -1,4 +1,3 @@
-// Buffers and BIO: appending, consuming, and the five calls that OpenSSL makes.
 #include "tls/connection/spans.hpp"
 
 #include <algorithm>

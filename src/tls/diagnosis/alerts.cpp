@@ -1,5 +1,3 @@
-// The words of a refused certificate say which of our files to look at first; those of a certificate that is
-// good here say what to compare.
 #include "tls/diagnosis/alerts.hpp"
 
 #include <algorithm>

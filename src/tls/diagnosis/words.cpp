@@ -1,4 +1,3 @@
-// Tables of words.
 #include "tls/diagnosis/words.hpp"
 
 #include <openssl/err.h>

@@ -11,10 +11,6 @@ namespace {
 
 using pkcs12_ptr = std::unique_ptr<PKCS12, freer<PKCS12_free>>;
 
-const unsigned char* bytes_of(std::string_view text) {
-  return reinterpret_cast<const unsigned char*>(text.data());
-}
-
 /// OpenSSL with its old ciphers, by which Windows and older programs lock such files (RC2, 3DES): in a
 /// context of its own, where only this reading meets them.
 class old_openssl {
@@ -115,7 +111,7 @@ result<container> read_pkcs12(std::string_view der, const std::string& path,
 }
 
 std::vector<x509_ptr> read_pkcs7(std::string_view der) {
-  const unsigned char* at = bytes_of(der);
+  const auto* at = reinterpret_cast<const unsigned char*>(der.data());
   const std::unique_ptr<PKCS7, freer<PKCS7_free>> message(
       d2i_PKCS7(nullptr, &at, static_cast<long>(der.size())));
   std::vector<x509_ptr> made;

@@ -1,4 +1,3 @@
-// PEM goes through `read_blocks`; DER is tried kind by kind.
 #include "tls/files/file_objects.hpp"
 
 #include <openssl/pem.h>
@@ -35,8 +34,7 @@ bool is_der(std::string_view file) { return file.starts_with('\x30'); }
 template <typename Pointer, auto Decode>
 Pointer decode(std::string_view der) {
   const auto* at = reinterpret_cast<const unsigned char*>(der.data());
-  Pointer made(Decode(nullptr, &at, static_cast<long>(der.size())));
-  return made;
+  return Pointer(Decode(nullptr, &at, static_cast<long>(der.size())));
 }
 
 bool rejects_nodes(X509* one) {
@@ -99,13 +97,14 @@ result<found_certificates> certificates_in_der(std::string_view file, const std:
 
 // ---- keys ----
 
+using sealed_ptr = std::unique_ptr<X509_SIG, freer<X509_SIG_free>>;
+
 /// The old cipher that a key is locked with, where this OpenSSL lacks it; else nothing.
 std::string lacking_cipher(const pem_block& one) {
   std::string name, scheme;
   if (const std::size_t at = one.text.text.find("DEK-Info: "); at != std::string::npos) {
     name = one.text.text.substr(at + 10, one.text.text.find_first_of(",\n", at) - at - 10);
   } else if (one.label == "ENCRYPTED PRIVATE KEY") {
-    using sealed_ptr = std::unique_ptr<X509_SIG, freer<X509_SIG_free>>;
     const sealed_ptr sealed = decode<sealed_ptr, d2i_X509_SIG>(one.der.text);
     const X509_ALGOR* how = nullptr;
     if (sealed != nullptr) X509_SIG_get0(sealed.get(), &how, nullptr);
@@ -168,7 +167,6 @@ std::string unknown_kind(std::string_view der) {
 /// A DER key as a PEM block; no text for what is none.
 pem_block block_of(std::string_view der) {
   pem_block made;
-  using sealed_ptr = std::unique_ptr<X509_SIG, freer<X509_SIG_free>>;
   const key_ptr open = decode<key_ptr, d2i_AutoPrivateKey>(der);
   const bool is_sealed = open == nullptr && decode<sealed_ptr, d2i_X509_SIG>(der) != nullptr;
   const bio_ptr into(BIO_new(BIO_s_secmem()));
@@ -177,9 +175,7 @@ pem_block block_of(std::string_view der) {
   else if (is_sealed)
     PEM_write_bio(into.get(), "ENCRYPTED PRIVATE KEY", "", reinterpret_cast<const unsigned char*>(der.data()),
                   static_cast<long>(der.size()));
-  char* text = nullptr;
-  const long size = BIO_get_mem_data(into.get(), &text);
-  if (size > 0) made.text.text.assign(text, static_cast<std::size_t>(size));
+  made.text.text = text_in(into.get());
   made.der.text = der;
   made.label = is_sealed ? "ENCRYPTED PRIVATE KEY" : "PRIVATE KEY";
   ERR_clear_error();

@@ -1,4 +1,3 @@
-// One function a file. The options that name them are known here alone.
 #include "tls/files/material.hpp"
 
 #include <openssl/pem.h>

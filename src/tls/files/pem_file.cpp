@@ -52,10 +52,7 @@ bool rename_to_new(const std::string& from, const std::string& to) {
 template <typename Write>
 std::string text_by(Write write) {
   const bio_ptr out(BIO_new(BIO_s_mem()));
-  if (out == nullptr || write(out.get()) != 1) return {};
-  char* bytes = nullptr;
-  const long size = BIO_get_mem_data(out.get(), &bytes);
-  return {bytes, static_cast<std::size_t>(std::max(0L, size))};
+  return out != nullptr && write(out.get()) == 1 ? text_in(out.get()) : std::string();
 }
 
 }  // namespace

@@ -1,6 +1,5 @@
 #include "tls/trust/anchors.hpp"
 
-#include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 
 #include "base/format.hpp"
 #include "tls/files/material.hpp"
+#include "tls/files/pem_file.hpp"
 #include "tls/trust/told_list.hpp"
 
 namespace hauberk::tls {
@@ -28,14 +28,6 @@ std::string key_identifier(const X509* anchor) {
     return "unknown";
   }
   return base::upper_hex(std::as_bytes(std::span(bytes, size)), ":");
-}
-
-std::vector<x509_ptr> certificates_of(const std::string& pem) {
-  const bio_ptr text(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
-  std::vector<x509_ptr> all;
-  while (X509* next = PEM_read_bio_X509(text.get(), nullptr, nullptr, nullptr)) all.emplace_back(next);
-  ERR_clear_error();
-  return all;
 }
 
 std::vector<base::anchor_id> ids_of(const std::vector<x509_ptr>& all) {
@@ -97,7 +89,9 @@ result<void> choose_anchors(const settings& from, material& read) {
   read.on_file = ids_of(read.anchors);
   read.in_policy = read.on_file;
   if (from.anchors.empty()) return {};
-  const std::vector<x509_ptr> kept = certificates_of(from.anchors_kept);
+  const auto read_kept = certificates_in(from.anchors_kept, "the trust anchors in force");
+  if (!read_kept) return read_kept.error();
+  const std::vector<x509_ptr>& kept = *read_kept;
   const std::vector<base::anchor_id> kept_ids = ids_of(kept);
   read.in_policy.clear();
   std::vector<x509_ptr> chosen;

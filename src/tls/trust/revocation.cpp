@@ -27,18 +27,6 @@ struct reading {
   [[nodiscard]] error wrong(errc why, const std::string& what) const { return {why, line(what)}; }
 };
 
-/// The certificates of ours that may have signed `list`, by their subject.
-std::vector<X509*> issuers_of(const X509_CRL* list, const material& read) {
-  std::vector<X509*> found;
-  for (const auto* from : {&read.anchors, &read.intermediates}) {
-    for (const x509_ptr& one : *from) {
-      if (X509_NAME_cmp(X509_get_subject_name(one.get()), X509_CRL_get_issuer(list)) == 0)
-        found.push_back(one.get());
-    }
-  }
-  return found;
-}
-
 /// The one that did, or nothing; without a known issuer there is nobody to ask, and no error.
 result<X509*> signer_of(X509_CRL* list, const reading& about) {
   const std::vector<X509*> candidates = issuers_of(list, about.read);

@@ -12,14 +12,6 @@
 namespace hauberk::tls {
 namespace {
 
-std::string sha256(const unsigned char* bytes, std::size_t count) {
-  std::array<unsigned char, EVP_MAX_MD_SIZE> digest{};
-  unsigned size = 0;
-  HAUBERK_ASSERT(EVP_Digest(bytes, count, digest.data(), &size, EVP_sha256(), nullptr) == 1,
-                 "SHA-256 must work");
-  return {reinterpret_cast<const char*>(digest.data()), size};
-}
-
 /// Of what the CA signed, so that nobody else can make another digest of it; nothing for what is no DER.
 std::string digest_of(const unsigned char* der, std::size_t count) {
   const unsigned char* inside = der;
@@ -29,7 +21,7 @@ std::string digest_of(const unsigned char* der, std::size_t count) {
   if ((ASN1_get_object(&inside, &size, &tag, &kind, static_cast<long>(count)) & bad) != 0) return {};
   const unsigned char* value = inside;
   if ((ASN1_get_object(&value, &size, &tag, &kind, size) & bad) != 0) return {};
-  return sha256(inside, static_cast<std::size_t>(value - inside + size));
+  return sha256({reinterpret_cast<const char*>(inside), static_cast<std::size_t>(value - inside + size)});
 }
 
 template <typename Kind, auto Free>
@@ -101,10 +93,6 @@ bool may_sign_lists(X509* one) {
   return X509_check_ca(one) != 0 && (X509_get_key_usage(one) & KU_CRL_SIGN) != 0;
 }
 
-bool has_name_of(const X509* one, const X509_CRL* list) {
-  return X509_NAME_cmp(X509_get_subject_name(one), X509_CRL_get_issuer(list)) == 0;
-}
-
 bool has_signed(X509* one, X509_CRL* list) {
   const bool is_good = may_sign_lists(one) && X509_CRL_verify(list, X509_get0_pubkey(one)) == 1;
   ERR_clear_error();
@@ -117,9 +105,9 @@ std::string key_obstacle(X509_CRL* list, const material& read) {
   const auto key = extension_of<AUTHORITY_KEYID, AUTHORITY_KEYID_free>(list, NID_authority_key_identifier);
   if (key.is_broken) return "has an authority key identifier that cannot be read";
   bool any = false;
-  for (X509* const one : all_of(read)) {
+  for (X509* const one : issuers_of(list, read)) {
     (void)X509_check_ca(one);  // reads its extensions
-    if (!has_name_of(one, list) || X509_check_akid(one, key.is.get()) != X509_V_OK) continue;
+    if (X509_check_akid(one, key.is.get()) != X509_V_OK) continue;
     if (!has_signed(one, list))
       return std::string(key.is == nullptr ? "has no authority key identifier"
                                            : "has an authority key identifier that fits both") +
@@ -158,7 +146,15 @@ std::string issuer_id(const X509* signer) {
   std::string both(reinterpret_cast<const char*>(key), static_cast<std::size_t>(size));
   OPENSSL_free(key);
   both += name_text(X509_get_subject_name(signer));
-  return sha256(reinterpret_cast<const unsigned char*>(both.data()), both.size());
+  return sha256(both);
+}
+
+std::vector<X509*> issuers_of(const X509_CRL* list, const material& read) {
+  std::vector<X509*> found = all_of(read);
+  std::erase_if(found, [list](const X509* one) {
+    return X509_NAME_cmp(X509_get_subject_name(one), X509_CRL_get_issuer(list)) != 0;
+  });
+  return found;
 }
 
 scope scope_of(const X509_CRL* list) {
@@ -195,8 +191,8 @@ result<told_list> take_told(const base::buffer& der, const material& read) {
   told_list made{parse_der(der), {}, {}};
   if (made.list == nullptr) return error(errc::refused, "cannot be read: it is no revocation list in DER");
   if (!read.shared_pair) {
-    for (X509* const one : all_of(read)) {
-      if (!has_name_of(one, made.list.get()) || !has_signed(one, made.list.get())) continue;
+    for (X509* const one : issuers_of(made.list.get(), read)) {
+      if (!has_signed(one, made.list.get())) continue;
       made.is = describe(made.list.get(), one);
       made.obstacle = obstacle_of(made.list.get(), der, read);
       if (made.is.id.digest.empty()) made.obstacle = "is not in DER";

@@ -22,6 +22,9 @@ struct told_list {
 /// list ".
 [[nodiscard]] result<told_list> take_told(const base::buffer& der, const material& read);
 
+/// The certificates of ours that may have signed `list`, by their subject.
+[[nodiscard]] std::vector<X509*> issuers_of(const X509_CRL* list, const material& read);
+
 /// As plain data, without `der`.
 [[nodiscard]] revocation_list describe(X509_CRL* list, X509* signer);
 [[nodiscard]] base::buffer der_of(const X509_CRL* list);

@@ -1,4 +1,3 @@
-// The checks on a leaf, the words for OpenSSL's verdicts, and the names that a certificate carries.
 #include "tls/trust/verify.hpp"
 
 #include <openssl/x509v3.h>

@@ -18,8 +18,8 @@ namespace hauberk::tls {
 inline constexpr int security_level = 2;   ///< of OpenSSL: 112 bits, so RSA 2048, no SHA-1
 inline constexpr int chain_depth_max = 8;  ///< intermediates between a node and its anchor
 
-/// The one state behind all copies of a context.
-struct context::state {
+/// What a context keeps when it gets other lists.
+struct context_basis {
   certificate own;
   bool shared_pair = false;
   bool checks_names = true;
@@ -31,6 +31,10 @@ struct context::state {
   std::string anchors;  ///< their subjects, for messages
   std::string anchors_pem;
   std::vector<certificate> trusted;
+};
+
+/// The one state behind all copies of a context.
+struct context::state : context_basis {
   std::vector<revocation_list> lists;  ///< see `context::lists`
   std::vector<list_in_force> revoked;  ///< all that are in force
   ssl_ctx_ptr client, server;

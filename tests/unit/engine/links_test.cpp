@@ -65,7 +65,8 @@ TEST(Links, ReportsOfAnOldLinkMeanNothing) {
   EXPECT_EQ(all.written(10, 100), 0U);
   EXPECT_EQ(all.written(11, 100), 0U);
   all.queue(linked(3), frame(100, true), 0, 90);  // no link: dropped
-  EXPECT_EQ(all.connections(), std::vector<net::connection_id>{11});
+  EXPECT_EQ(all.size(), 1U);
+  EXPECT_EQ(all.connection_of(linked(1)), 11U);
 }
 
 }  // namespace
