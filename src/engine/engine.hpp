@@ -8,11 +8,9 @@
 #include <functional>
 #include <memory>
 #include <optional>
-#include <set>
 #include <span>
 #include <stop_token>
 #include <string>
-#include <vector>
 
 #include "engine/core.hpp"
 #include "engine/streams/donors.hpp"

@@ -5,18 +5,14 @@
 #include <cstdint>
 #include <functional>
 #include <future>
-#include <memory>
 #include <mutex>
-#include <optional>
 #include <string>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "engine/certificates/guard.hpp"
 #include "engine/settings.hpp"
 #include "engine/streams/byte_stream.hpp"
-#include "engine/streams/donors.hpp"
 #include "net/transport.hpp"
 
 namespace hauberk::engine {

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/options.hpp"
 #include "engine/core.hpp"
 #include "wire/compress.hpp"
 

@@ -1,8 +1,6 @@
 // How a ring of version 2 is written. README.md says why a power cut cannot harm it.
 #include <algorithm>
-#include <array>
 #include <utility>
-#include <vector>
 
 #include "history/ring.hpp"
 

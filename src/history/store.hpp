@@ -1,7 +1,6 @@
 // Where committed entries are kept: a ring on disk, or what the simulator has in its place.
 #pragma once
 
-#include "base/ids.hpp"
 #include "hauberk/result.hpp"
 #include "hauberk/types.hpp"
 #include "replica/past.hpp"

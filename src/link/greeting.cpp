@@ -1,6 +1,5 @@
 #include "link/greeting.hpp"
 
-#include <algorithm>
 #include <map>
 
 #include "base/format.hpp"

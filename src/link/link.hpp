@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "base/time.hpp"
-#include "hauberk/result.hpp"
 #include "mesh/messages.hpp"
 #include "tls/connection/pipe.hpp"
 #include "wire/codec.hpp"

@@ -1,7 +1,6 @@
 #include "mesh/address.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/limits.hpp"
 #include "base/options.hpp"

@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "base/ids.hpp"
 #include "replica/messages.hpp"
 #include "replica/past.hpp"
 #include "replica/recovery/advice.hpp"

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <optional>
 #include <span>
-#include <vector>
 
 #include "base/bytes.hpp"
 #include "base/time.hpp"

@@ -1,7 +1,6 @@
 // Frames to structs. Nothing of a frame is believed: each field is checked against its bound before it is
 // used, and protobuf only ever sees the head, so that it never copies a payload.
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 #include "proto/hauberk.pb.h"

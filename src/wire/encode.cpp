@@ -2,7 +2,6 @@
 // the payload follows by reference: together byte for byte what protobuf itself would have written.
 #include <algorithm>
 #include <boost/endian/conversion.hpp>
-#include <cstring>
 #include <utility>
 
 #include "base/assert.hpp"

@@ -1,6 +1,5 @@
 #include "engine/certificates/guard.hpp"
 
-#include <algorithm>
 #include <ctime>
 #include <filesystem>
 #include <utility>

@@ -4,7 +4,6 @@
 #include <set>
 #include <utility>
 
-#include "base/limits.hpp"
 #include "engine/certificates/guard.hpp"
 #include "engine/certificates/watch.hpp"
 #include "engine/policy/policy.hpp"

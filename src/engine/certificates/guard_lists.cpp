@@ -1,6 +1,5 @@
 // The guard's revocation lists: kept over restarts, accepted from peers, and in force for both policies.
 #include <algorithm>
-#include <array>
 #include <ctime>
 #include <utility>
 

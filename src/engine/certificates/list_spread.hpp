@@ -8,7 +8,6 @@
 // clocks, files and the policy change.
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>

@@ -8,11 +8,9 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "engine/history_file/history_writer.hpp"
 #include "engine/history_file/past_source.hpp"

@@ -6,7 +6,6 @@
 // nodes. For any thread.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <mutex>
 #include <optional>

@@ -1,7 +1,6 @@
 // The settings that must be the same at all members, and their text in the group's policy.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <set>
 #include <string>

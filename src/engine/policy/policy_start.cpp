@@ -1,7 +1,6 @@
 // Which policy a node starts with: that of the state file, with what was edited in the options since. So an
 // edit of one option does not undo what the group has agreed on, and no edit takes a group back to plaintext.
 #include <algorithm>
-#include <utility>
 
 #include "engine/policy/policy_steps.hpp"
 #include "link/greeting.hpp"

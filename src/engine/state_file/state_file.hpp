@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "base/anchor_id.hpp"
-#include "base/ids.hpp"
 #include "base/log.hpp"
 #include "hauberk/result.hpp"
 #include "mesh/messages.hpp"

@@ -1,7 +1,6 @@
 #include "replica/membership/rivals.hpp"
 
 #include <algorithm>
-#include <string>
 
 namespace hauberk::replica {
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "base/limits.hpp"
-#include "replica/recovery/assembly.hpp"
 
 namespace hauberk::replica {
 

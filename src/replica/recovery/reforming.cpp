@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <tuple>
-#include <utility>
 
 #include "replica/recovery/obstacles.hpp"
 

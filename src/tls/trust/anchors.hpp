@@ -2,9 +2,6 @@
 // certificate. Stays inside the room.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "base/anchor_id.hpp"
 #include "hauberk/result.hpp"
 #include "tls/openssl.hpp"

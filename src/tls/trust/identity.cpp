@@ -4,7 +4,6 @@
 
 #include "base/format.hpp"
 #include "base/options.hpp"
-#include "tls/algorithms.hpp"
 #include "tls/context.hpp"
 
 namespace hauberk::tls {

@@ -2,7 +2,6 @@
 // the strict profile's names and usages) and keep the reasons, so that a refusal can be told in words.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <vector>
 
