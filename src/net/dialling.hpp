@@ -31,7 +31,6 @@ class dialling : public std::enable_shared_from_this<dialling> {
   void fail(dial_failure why, const std::string& reason);
 
   hub& hub_;
-
   strand strand_;
   socket socket_;
   parent_only mark_;
