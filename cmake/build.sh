@@ -22,7 +22,8 @@ for target in "${@:-all}"; do
     hauberk_tool | replicated_map | shared_folder) parts+=(tool) ;;
     table_store) parts+=(tool libsqlite3-dev) ;;
     hauberk_wsrep) parts+=(provider) ;;
-    link_bench | micro_bench | group_bench | provider_bench | service_bench | delay_line) parts+=(bench) ;;
+    link_bench | micro_bench | group_bench | provider_bench | delay_line) parts+=(bench) ;;
+    interface_bench) parts+=(bench libsqlite3-dev) ;;
     *) parts+=(tests) ;;
   esac
 done

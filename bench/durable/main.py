@@ -8,6 +8,7 @@ import signal
 import statistics
 import subprocess
 import sys
+import tempfile
 from collections.abc import Callable
 
 import bare
@@ -117,12 +118,15 @@ def latency(given: argparse.Namespace) -> Rounds:
 
 def service(given: argparse.Namespace) -> Rounds:
     def ours(kind: str) -> Figures:
-        program = os.path.join(os.path.dirname(given.program), "service_bench")
-        done = subprocess.run([program, given.folder, str(given.seconds), kind],
-                              capture_output=True, text=True, check=False)
+        program = os.path.join(os.path.dirname(given.program), "interface_bench")
+        with tempfile.TemporaryDirectory(dir=given.folder) as folder:
+            done = subprocess.run([program, folder, str(given.seconds), kind, "1024:8192"],
+                                  capture_output=True, text=True, check=False)
         if done.returncode != 0:
             raise RuntimeError(done.stderr)
-        return dict(json.loads(done.stdout))
+        said = json.loads(done.stdout)
+        return {"messages_per_second": said["per_second"], "mib_per_second": said["per_second"] / 1024,
+                "cpu_us": said["cpu_us"]}
 
     runs: Runs = {"service": lambda: ours("service"), "durable broadcasts": lambda: ours("group")}
     if given.etcd_in_flight:

@@ -1,0 +1,1 @@
+"""Times every interface: see bench/interfaces.sh."""
