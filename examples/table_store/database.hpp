@@ -6,18 +6,19 @@
 #include <functional>
 #include <iosfwd>
 #include <memory>
+#include <mutex>
 
 #include "write_set.hpp"
 
-struct sqlite3;
-
 namespace table_store {
 
+struct connection;
+
 /// Reads the database as it was when the reader was made, whatever is committed later. For one thread at a
-/// time.
+/// time. Destroy it before the database.
 class reader {
  public:
-  explicit reader(const std::string& path);
+  explicit reader(std::shared_ptr<connection> lent);
 
   /// That of a new database is `recovered_position{}`.
   [[nodiscard]] hauberk::recovered_position position() const;
@@ -31,7 +32,7 @@ class reader {
   void dump(std::ostream& to) const;
 
  private:
-  std::shared_ptr<sqlite3> connection_;
+  std::shared_ptr<connection> connection_;
 };
 
 /// `read` is for any thread, and the other calls are for one thread at a time.
@@ -39,7 +40,7 @@ class database {
  public:
   explicit database(std::string path);
 
-  [[nodiscard]] reader read() const { return reader(path_); }
+  [[nodiscard]] reader read();
 
   /// Moves on to the next position. `passed` is null if that changes no rows. It does not wait for the disk,
   /// so a power cut may take the last commits.
@@ -51,7 +52,9 @@ class database {
 
  private:
   const std::string path_;
-  const std::shared_ptr<sqlite3> connection_;
+  const std::shared_ptr<connection> connection_;
+  std::mutex idle_mutex_;
+  std::vector<std::shared_ptr<connection>> idle_;  // of readers that have ended
 };
 
 }  // namespace table_store
