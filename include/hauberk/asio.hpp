@@ -27,6 +27,7 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/compose.hpp>
 #include <boost/asio/error.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/version.hpp>
 #if BOOST_VERSION >= 107700
@@ -43,17 +44,19 @@ namespace asio_detail {
 using boost::asio::any_io_executor;
 using code = boost::system::error_code;
 
-/// Wakes a handler when the library calls back. The handler waits for a timer that never expires, and `ring`
-/// cancels that timer. So Asio treats it as any other operation: it counts as outstanding work, has its
-/// allocator and its cancellation slot, and ends with the execution context.
+/// Wakes a handler when the library calls back. Unless that has happened, the handler waits for a timer that
+/// never expires, and `ring` cancels that timer. So Asio treats it as any other operation: it counts as
+/// outstanding work, has its allocator and its cancellation slot, and ends with the execution context.
 class bell {
  public:
-  explicit bell(const any_io_executor& on)
-      : timer_(std::in_place, on, boost::asio::steady_timer::time_point::max()) {}
+  explicit bell(any_io_executor on) : on_(std::move(on)) {}
 
   template <typename Handler>
-  void wait(Handler&& handler) {
-    timer_->async_wait(std::forward<Handler>(handler));
+  void wait(Handler handler) {
+    const std::lock_guard hold(mutex_);
+    if (has_rung_) return boost::asio::post(on_, std::move(handler));  // a timer would cost system calls
+    if (!timer_) timer_.emplace(on_, boost::asio::steady_timer::time_point::max());
+    timer_->async_wait(std::move(handler));
   }
   void ring() {
     const std::lock_guard hold(mutex_);
@@ -69,56 +72,52 @@ class bell {
   void end() {
     const std::lock_guard hold(mutex_);
     timer_.reset();
+    on_ = nullptr;
   }
 
  private:
-  std::mutex mutex_;
+  std::recursive_mutex mutex_;  // a `wait` that throws destroys the handler, which calls `end`
+  any_io_executor on_;
   std::optional<boost::asio::steady_timer> timer_;
   bool has_rung_ = false;
 };
 
 /// An operation that waits for the library. `begin(ring)` asks the library to call `ring` once. Then
-/// `look(is_cancelled)` returns the handler's arguments, or nothing if it has to wait again. `Undone` means
-/// that a cancelled operation has had no effect (total cancellation).
+/// `look(is_cancelled)` returns the handler's arguments. `Undone` means that a cancelled operation has had no
+/// effect (total cancellation). Only then may `look` return nothing, to wait again.
 template <bool Undone, typename Begin, typename Look>
 class waiting {
  public:
   waiting(const any_io_executor& on, Begin begin, Look look)
-      : bell_(std::make_shared<bell>(on)),
-        end_(nullptr, [of = bell_](void*) { of->end(); }),
-        begin_(std::move(begin)),
-        look_(std::move(look)) {}
+      : bell_(std::make_shared<bell>(on)), begin_(std::move(begin)), look_(std::move(look)) {}
+  waiting(waiting&&) noexcept = default;
+  ~waiting() { bell_ ? bell_->end() : void(); }
 
   template <typename Self>
-  void operator()(Self& self) {
+  void operator()(Self& self, const code& = {}) {
+    if (std::exchange(has_begun_, true)) {
+      if (auto found = look_(!bell_->take_ring()))
+        return std::apply([&](auto&... one) { self.complete(std::move(one)...); }, *found);
+    } else {
 #if BOOST_VERSION >= 107700
-    if constexpr (Undone)
-      self.reset_cancellation_state(boost::asio::enable_total_cancellation());
-    else
-      self.reset_cancellation_state(boost::asio::enable_partial_cancellation());
+      using total = boost::asio::enable_total_cancellation;
+      using partial = boost::asio::enable_partial_cancellation;
+      self.reset_cancellation_state(std::conditional_t<Undone, total, partial>());
 #endif
-    wait(self);
-  }
-  template <typename Self>
-  void operator()(Self& self, const code&) {
-    auto found = look_(!bell_->take_ring());
-    if (!found) return wait(self);
-    std::apply([&](auto&... one) { self.complete(std::move(one)...); }, *found);
+    }
+    const auto with = bell_;
+    auto begin = Undone ? Begin(begin_) : std::move(begin_);
+    // What is awaited is often there already. But answers keep their order only if their handlers wait first.
+    if constexpr (Undone) begin([with] { with->ring(); });
+    with->wait(std::move(self));  // this moves `*this`, too
+    if constexpr (!Undone) begin([with] { with->ring(); });
   }
 
  private:
-  template <typename Self>
-  void wait(Self& self) {
-    const auto with = bell_;
-    auto begin = begin_;
-    with->wait(std::move(self));  // this moves `*this`, too
-    begin([with] { with->ring(); });
-  }
-
   std::shared_ptr<bell> bell_;
-  std::shared_ptr<void> end_;
   Begin begin_;
   Look look_;
+  bool has_begun_ = false;
 };
 
 template <typename Signature, bool Undone = true, typename Token, typename Begin, typename Look>
@@ -137,7 +136,7 @@ inline error cancelled() {
 /// Unless that returns an error, the library calls `answer` once.
 template <typename Value, typename Object, typename Token, typename Begin>
 auto ask(const any_io_executor& on, const std::shared_ptr<Object>& object, Token& token, Begin begin) {
-  const auto got = std::make_shared<std::optional<Value>>();
+  auto got = std::make_shared<std::optional<Value>>();  // not const, so that moves do not copy it
   return wait<void(Value), false>(
       on, token,
       [got, weak = std::weak_ptr(object), begin = std::move(begin)](auto ring) {

@@ -98,6 +98,41 @@ TEST_F(GroupAsio, HandlersRunOnTheirOwnExecutor) {
   EXPECT_EQ(in_time(there.get_future()), in_time(own.get_future()));
 }
 
+/// `join` may return before its first view can be received.
+void await_event(async_group& seat) {
+  const auto is_there = std::make_shared<std::promise<bool>>();
+  seat->call_when_receivable([is_there] { is_there->set_value(true); });
+  in_time(is_there->get_future());
+}
+
+TEST_F(GroupAsio, AnEventThatIsThereAlreadyComesLaterAndOnTheHandlersExecutor) {
+  asio::io_context context, other;
+  async_group seat = enter(context.get_executor(), "db1");
+  await_event(seat);
+  bool has_come = false;
+  seat.async_receive(
+      asio::bind_executor(other, [&](const std::optional<event>& first) { has_come = first.has_value(); }));
+  EXPECT_FALSE(has_come);
+  context.poll();
+  EXPECT_FALSE(has_come);
+  other.run_for(patience);
+  EXPECT_TRUE(has_come);
+}
+
+TEST_F(GroupAsio, AContextThatEndsLeavesTheEventThatWasThere) {
+  auto context = std::make_unique<asio::io_context>();
+  std::optional<async_group> seat(enter(asio::make_strand(*context), "db1"));
+  await_event(*seat);
+  const auto held = std::make_shared<int>(0);
+  seat->async_receive([held](const std::optional<event>&) { ADD_FAILURE(); });
+  group plain = std::move(*seat->operator->());
+  seat.reset();
+  context.reset();
+  EXPECT_EQ(held.use_count(), 1);
+  const auto first = plain.receive(0ms);
+  EXPECT_TRUE(first && std::holds_alternative<view>(*first));
+}
+
 TEST_F(GroupAsio, BroadcastsThatFailSaySo) {
   running_context context;
   auto one = std::make_unique<async_group>(enter(context.on(), "db1", {}, "repl.max_ws_size=1M"));
