@@ -3,7 +3,7 @@
 #   bench/databases.sh [--help] [options…]
 set -euo pipefail
 cd "$(dirname "$0")/.."
-cmake/install-deps.sh mariadb-server mariadb-backup galera-4 rsync socat sysbench
+cmake/install-deps.sh mariadb-server mariadb-backup galera-4 rsync socat stunnel4 sysbench
 targets=(hauberk_wsrep)
 if [[ " $*" == *" --layout"* ]]; then
   tests/mariadb/install.sh galera-arbitrator-4

@@ -6,9 +6,12 @@ from cluster import Cluster
 PART = 4 << 20  # of a transaction
 
 
-def filled(provider, gib):
+def filled(provider, gib, uses_stunnel):
     """A group of one with so much data."""
     cluster = Cluster(provider, count=2, config="innodb_buffer_pool_size=256M\nmax_allowed_packet=64M")
+    for one in cluster.servers if uses_stunnel else []:
+        own = cluster.folder / "certificates" / one.name
+        one.config += f"\n[sst]\nssl-mode=VERIFY_CA\ntcert={own}.pem\ntkey={own}-key.pem\ntca={own.parent}/ca.pem\n"
     cluster.start(1)
     first = cluster.servers[0]
     first.query("CREATE DATABASE big")
@@ -36,6 +39,7 @@ def compare(clusters, rounds):
         names = list(clusters)
         for name in names[number % len(names):] + names[:number % len(names)]: times[name].append(copy_once(clusters[name]))
     for name, taken in times.items(): print(f"{name:10} median {statistics.median(taken):6.1f} s   {'  '.join(f'{one:.1f}' for one in taken)}")
-    ratio = statistics.median(ours / theirs for ours, theirs in zip(times["hauberk"], times["galera"]))
-    print(f"{ratio:.2f} times as long as with Galera's provider, which sends them in clear")
+    for name, how in (("galera", "in clear"), ("stunnel", "through stunnel")):
+        ratio = statistics.median(ours / theirs for ours, theirs in zip(times["hauberk"], times[name]))
+        print(f"{ratio:.2f} times as long as with Galera's provider {how}")
     return times

@@ -132,8 +132,8 @@ def main():
     with contextlib.ExitStack() as ends:
         if given.copy:
             filled = {}
-            for name, provider in (("hauberk", given.provider), ("galera", given.galera)):
-                filled[name] = copying.filled(provider, given.copy)
+            for name, provider in (("hauberk", given.provider), ("galera", given.galera), ("stunnel", given.galera)):
+                filled[name] = copying.filled(provider, given.copy, name == "stunnel")
                 ends.callback(filled[name].close)
             return copying.compare(filled, given.rounds)
         clusters = {}

@@ -24,7 +24,8 @@ class database : public disk_state_machine {
   std::string apply(std::string_view command) override {
     begin();
     const std::uint64_t number = open_.add(command);
-    check(sqlite3_bind_int(put_.get(), 2, static_cast<int>(number % 256)));
+    // Each size has rows of its own, or a small write would pay for freeing a large one.
+    check(sqlite3_bind_int(put_.get(), 2, static_cast<int>(256 * command.size() + number % 256)));
     insert(put_, command);
     return std::to_string(number);
   }

@@ -248,11 +248,15 @@ void core::add_measurements(mesh::link_report& row) {
   row.segment = settings_.replication.segment;
   row.wants_durability = durability_.is_wanted_here();
   round_trips_.fill(net::transport::now(), row);
-  std::uint32_t longest_us = 0;
+  std::uint32_t longest_us = 0, longest_line_us = 0;
   for (mesh::told_link& link : row.mine) {
     link.sent_bytes = links_.sent_bytes(link.process);
     longest_us = std::max(longest_us, link.round_trip_us);
+    const auto id = links_.connection_of(link.process);
+    if (const auto of_tcp = id ? strand_.transport->round_trip(*id) : std::nullopt)
+      longest_line_us = std::max(longest_line_us, of_tcp->least_us);
   }
+  fences_.note_longest_line(std::chrono::microseconds(longest_line_us));
   matrix_.note_measured(row);
   numbers_.count.round_trip_max_ns = std::uint64_t{longest_us} * 1000;
 }

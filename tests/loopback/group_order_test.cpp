@@ -1,7 +1,9 @@
 // One order for all: what is broadcast anywhere, by any thread, comes out everywhere in the same sequence.
 #include <algorithm>
+#include <atomic>
 #include <cstdlib>
 #include <map>
+#include <thread>
 
 #include "loopback/group_cluster.hpp"
 
@@ -175,6 +177,31 @@ TEST_F(GroupOrder, AFenceCoversWhatWasCommittedBefore) {
     ASSERT_TRUE(fenced) << fenced.error().text;
     EXPECT_GE(*fenced, committed);
   }
+}
+
+// Fences that overlap share round trips. None may get the answer of a round that began before it.
+TEST_F(GroupOrder, OverlappingFencesEachCoverWhatWasCommittedBefore) {
+  auto nodes = start_three();
+  std::atomic<position_t> committed = 0;
+  std::atomic<std::size_t> answered = 0;
+  std::vector<std::jthread> readers;
+  for (std::size_t i = 0; i < 9; ++i)
+    readers.emplace_back([&, i](const std::stop_token& stop) {
+      while (!stop.stop_requested()) {
+        const position_t before = committed;
+        const auto fenced = (*nodes[i % 3])->fence(10s);
+        ASSERT_TRUE(fenced) << fenced.error().text;
+        ASSERT_GE(*fenced, before);
+        ++answered;
+      }
+    });
+  for (std::size_t count = 1; count <= 200; ++count) {
+    nodes[0]->send(std::to_string(count));
+    ASSERT_TRUE(nodes[0]->log().wait_messages(count));
+    committed = nodes[0]->log().messages()[count - 1].position;
+  }
+  readers.clear();
+  EXPECT_GE(answered, 9U);
 }
 
 }  // namespace

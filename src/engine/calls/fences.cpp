@@ -6,10 +6,8 @@
 
 namespace hauberk::engine {
 
-using namespace std::chrono_literals;
-
 /// On a longer line, to wait for the round before would cost a caller more than sharing saves.
-constexpr base::duration short_round = 500us;
+constexpr base::duration short_line = std::chrono::microseconds(500);
 
 // The clock is read first: what was committed before this call began is covered by what is published then.
 std::optional<position_t> fences::leased() {
@@ -47,15 +45,18 @@ void fences::ask(answer_t then) {
   strand_.post_for_commit([this] { hand_on(); });
 }
 
-// All that have gathered are one question.
+// All that have gathered are one question. Its answer may have to wait for entries that are on their way to
+// the disks, and then no later fence waits behind it.
 void fences::hand_on() {
+  const replica::status now = strand_.replica->current();
+  const bool is_short = longest_line_ < short_line && now.released >= now.log_end;
   std::unique_lock hold(mutex_);
-  is_attended_ = !gathered_.empty() && quickest_round_ < short_round;
+  is_attended_ = !gathered_.empty() && is_short;
   if (gathered_.empty()) return;
   const std::uint64_t id = ++newest_;
   if (is_attended_) shared_round_ = id;
   strand_.now = net::transport::now();  // later than the questions: a lease may answer them
-  asked_.emplace(id, round{std::exchange(gathered_, {}), strand_.now});
+  asked_.emplace(id, std::exchange(gathered_, {}));
   hold.unlock();
   if (strand_.is_out) return answer(id, error(errc::closed, "this node has left the group"));
   if (!strand_.is_primary)
@@ -71,8 +72,7 @@ void fences::answer(std::uint64_t id, const result<position_t>& with) {
   hold.unlock();
   if (!told) return;
   if (begins_next) strand_.post_for_commit([this] { hand_on(); });
-  if (with) quickest_round_ = std::min(strand_.now - told.mapped().began, quickest_round_ * 17 / 16 + 1us);
-  for (const answer_t& then : told.mapped().callers) then(with);
+  for (const answer_t& then : told.mapped()) then(with);
 }
 
 void fences::fail(const error& why) {
@@ -85,11 +85,11 @@ void fences::fail(const error& why) {
 
 void fences::end() {
   std::unique_lock hold(mutex_);
-  asked_[++newest_].callers = std::exchange(gathered_, {});
+  asked_[++newest_] = std::exchange(gathered_, {});
   const auto unanswered = std::exchange(asked_, {});
   hold.unlock();
   for (const auto& [id, one] : unanswered)
-    for (const answer_t& then : one.callers) then(error(errc::closed, "this node has shut down"));
+    for (const answer_t& then : one) then(error(errc::closed, "this node has shut down"));
 }
 
 }  // namespace hauberk::engine

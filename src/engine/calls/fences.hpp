@@ -1,5 +1,5 @@
 // Fences. While a lease lasts, the caller's thread answers them itself. Otherwise the strand
-// asks the replica. Those that come during a short round trip share the next one.
+// asks the replica. On a local network, those that come during one round trip share the next.
 #pragma once
 
 #include <atomic>
@@ -34,16 +34,13 @@ class fences {
 
   /// Before anything is sent that follows from it: nobody can hold or elect what is not known here.
   void publish_lease();
+  /// The round trip to the farthest peer, without the time that busy processes add.
+  void note_longest_line(base::duration round_trip) { longest_line_ = round_trip; }
   void answer(std::uint64_t id, const result<position_t>& with);
   /// Answers all that the group was asked for.
   void fail(const error& why);
 
  private:
-  struct round {
-    std::vector<answer_t> callers;
-    base::time_point began;
-  };
-
   void hand_on();
 
   strand& strand_;
@@ -58,13 +55,13 @@ class fences {
   std::uint64_t noted_ = 0;  // the strand's: of these the replica knows
 
   std::mutex mutex_;
-  std::vector<answer_t> gathered_;        // for the next round
-  bool is_attended_ = false;              // the strand will look at them without a call
-  std::map<std::uint64_t, round> asked_;  // of the replica, and not answered
+  std::vector<answer_t> gathered_;                        // for the next round
+  bool is_attended_ = false;                              // the strand will look at them without a call
+  std::map<std::uint64_t, std::vector<answer_t>> asked_;  // of the replica, and not answered
   std::uint64_t newest_ = 0;
   std::uint64_t shared_round_ = 0;  // the next one begins when this has ended
 
-  base::duration quickest_round_ = std::chrono::seconds(1);  // the strand's: of late
+  base::duration longest_line_ = base::duration::max();  // the strand's
 };
 
 }  // namespace hauberk::engine
