@@ -1,1 +1,1 @@
-"""Times every interface: see bench/interfaces.sh."""
+# Times every interface: see interfaces.sh.

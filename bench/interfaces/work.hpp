@@ -19,7 +19,8 @@
 
 namespace hauberk::bench {
 
-using namespace std::chrono_literals;
+using std::chrono_literals::operator""ms;
+using std::chrono_literals::operator""s;
 
 struct load {
   std::size_t bytes = 0, in_flight = 1;

@@ -98,7 +98,10 @@ core::core(settings& settings, guard& guard, strand& strand, waits& waits, submi
 }
 
 past_sink core::sink_of_replica() {
-  return {[this] { return strand_.replica->has_room_for_past() && !past_.own.is_behind(); },
+  return {[this](const replica::past& what, const replica::view_ptr& of, const uuid& before) {
+            return strand_.replica->has_room_for_past() && !past_.own.is_behind() &&
+                   (!of || past_.own.has_compared(what, of, before));
+          },
           [this](const replica::past& what, const replica::view_ptr& of, const uuid& before) {
             if (of) past_.own.take_brought(what, of, before);
             return strand_.replica->handle_past(strand_.now, what);
@@ -110,12 +113,13 @@ past_sink core::sink_of_replica() {
 }
 
 past_sink core::sink_of_file() {
-  return {[this] { return !past_.own.is_behind(); },
-          [this](const replica::past& what, const replica::view_ptr& of, const uuid&) {
-            past_.own.take_brought(what, of, std::nullopt);
-            return true;
-          },
-          [this](const uuid& history) { past_.own.note_filled(!history.is_nil()); }};
+  return {
+      [this](const replica::past&, const replica::view_ptr&, const uuid&) { return !past_.own.is_behind(); },
+      [this](const replica::past& what, const replica::view_ptr& of, const uuid&) {
+        past_.own.take_brought(what, of, std::nullopt);
+        return true;
+      },
+      [this](const uuid& history) { past_.own.note_filled(!history.is_nil()); }};
 }
 
 result<void> core::start() {

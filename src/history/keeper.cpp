@@ -16,6 +16,7 @@ namespace {
 
 bool drop_marks_behind(replica::file_state& label, position_t last) {
   label.stored = std::min(label.stored, last);
+  if (label.disputed_from > last) label.disputed_from = 0;
   return std::erase_if(label.marks, [&](const replica::file_mark& one) { return one.at > last; }) != 0;
 }
 
@@ -149,7 +150,22 @@ result<void> keeper::drop_tail_for(const replica::past& what, const uuid& before
   if (!differs) return differs.error();
   const bool is_padding = *differs == what.first() && before == in_.history() &&
                           std::holds_alternative<replica::order_noop>(what.what.items.front());
-  return is_padding && label_.stored < *differs ? cut(*differs - 1, before) : result<void>();
+  return is_padding && label_.stored < *differs ? cut(*differs - 1, before) : note_dispute(what);
+}
+
+// Only the group's view can show whether what this file has instead was ever stored, so nothing is cut yet.
+result<void> keeper::note_dispute(const replica::past& what) {
+  const base::epoch_t theirs = what.what.entry_epoch;
+  const position_t first = std::max({what.first(), label_.stored + 1, in_.first()});
+  const position_t last = std::min(what.last(), in_.last());
+  if (!has_id() || label_.disputed_from != 0 || theirs == in_.last_epoch() || first > last) return {};
+  const auto epochs = in_.epochs_from(first);
+  if (!epochs) return epochs.error();
+  const auto other =
+      std::ranges::find_if(*epochs, [&](const replica::boundary& one) { return one.epoch != theirs; });
+  if (other == epochs->end() || other->first > last) return {};
+  label_.disputed_from = std::max(other->first, first);
+  return sync_label();
 }
 
 result<void> keeper::allow_tail(bool is_allowed) { return in_.allow_tail(is_allowed && has_id()); }
@@ -164,7 +180,9 @@ state_entry keeper::entry_of(const recovered_position& applied, base::epoch_t ne
   if (!entry) return {};
   const replica::order_item& item = entry->what.items.front();
   const bool may_be_replaced = at > std::max(file.stored, certain()) && newest > file.last_epoch;
-  if (may_be_replaced) return {.may_lack_messages = std::holds_alternative<replica::order_noop>(item)};
+  const bool is_disputed = file.disputed_from != 0 && at >= file.disputed_from;
+  if (may_be_replaced || is_disputed)
+    return {.may_lack_messages = std::holds_alternative<replica::order_noop>(item)};
   // A bootstrap may replace a view by a no-op, which costs nobody a copy.
   return {.epoch = std::holds_alternative<replica::order_view>(item) ? 0 : entry->what.entry_epoch};
 }

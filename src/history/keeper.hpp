@@ -18,6 +18,12 @@ namespace hauberk::history {
 [[nodiscard]] bool may_be_acknowledged(const replica::file_state& file, position_t delivered,
                                        const replica::view& by, position_t shared);
 
+/// A keeper's file retains one entry more than its application needs. So it is not empty once its tail is
+/// cut, and can still claim.
+[[nodiscard]] constexpr position_t first_retained(position_t first_unsaved) {
+  return first_unsaved > 1 ? first_unsaved - 1 : 1;
+}
+
 /// What a file says about the last entry that its node's application has had (AHEAD 6).
 struct state_entry {
   base::epoch_t epoch = 0;         ///< 0 = not known
@@ -56,6 +62,7 @@ class keeper {
   /// differs before that, and has been cut too far for `what`.
   result<bool> match(const replica::past& what, const saver& save);
   /// The same for stored entries of a group whose view is not known: it cuts only a tail, for its padding.
+  /// Any other difference is noted in `disputed_from`.
   result<void> drop_tail_for(const replica::past& what, const uuid& before);
   /// See `durable_store::allow_tail`. A file without an id gets no tail.
   result<void> allow_tail(bool is_allowed);
@@ -70,6 +77,7 @@ class keeper {
   result<void> mark_if_unmarked(const replica::view& by, position_t by_at);
 
  private:
+  result<void> note_dispute(const replica::past& what);
   result<void> begin_anew(const uuid& history);
   result<void> cut(position_t shared, const uuid& history);
   /// The lowest position that has another epoch than in `what`, or before it; 0 = none is seen.

@@ -37,6 +37,7 @@ struct file_state {
   uuid former_id{};              ///< the one that it has given up for `id`
   file_rank former_rank{};       ///< nothing beyond this was ever counted for that one
   bool may_have_tail = false;    ///< see write_ahead.hpp
+  position_t disputed_from = 0;  ///< from here on its application was brought other entries; 0 = it was not
   epoch_t last_epoch = 0;        ///< of its last entry; 0 = not known. Never sent
 
   [[nodiscard]] bool is_damaged() const { return lost != file_rank{}; }
@@ -65,6 +66,11 @@ struct file_state {
     for (const file_mark& one : marks)
       if (one.at <= shared) certain = std::max(certain, one.at);
     return std::max(certain, std::min(shared, std::max<position_t>(first, 1) - 1));
+  }
+  /// It may have other entries than these of that epoch, and has no note of that (AHEAD 6).
+  [[nodiscard]] bool may_differ_from(position_t from, position_t last, epoch_t epoch) const {
+    return may_have_tail && disputed_from == 0 && from <= end.position && last > stored &&
+           epoch != last_epoch;
   }
   /// Its newest mark is stored, and the label does not say so yet.
   [[nodiscard]] bool lacks_note(position_t released) const {

@@ -84,7 +84,8 @@ bool core::is_steady() const {
   const view& now = *my_.views.newest;
   const bool is_in_force = my_.views.newest_at <= my_.progress.delivered() && !recorder_.is_writing() &&
                            my_.log.epoch_at(my_.progress.applied()) == my_.epoch();
-  if (!is_in_force || !now.policy.prepared.empty() || !requests_.is_idle() || !keeper_changes_.is_settled())
+  if (!is_in_force || !primacy_.is_current() || !now.policy.prepared.empty() || !requests_.is_idle() ||
+      !keeper_changes_.is_settled())
     return false;
   const auto is_relayed = [](const auto& one) { return !one.second.via.is_nil(); };
   if (std::ranges::any_of(my_.peers, is_relayed) || flow_.is_behind()) return false;

@@ -123,6 +123,7 @@ void put(FileState* into, const replica::file_state& what) {
   into->set_former_era(what.former_rank.first);
   into->set_former_position(what.former_rank.second);
   into->set_may_have_tail(what.may_have_tail);
+  into->set_disputed_from(what.disputed_from);
   for (const replica::file_mark& one : what.marks) put(into->add_marks(), one);
 }
 
@@ -138,7 +139,8 @@ replica::file_state take(taker& with, const FileState& from) {
           {from.lost_era(), from.lost_position()},
           from.former_id().empty() ? uuid{} : with.id(from.former_id()),
           {from.former_era(), from.former_position()},
-          from.may_have_tail()};
+          from.may_have_tail(),
+          from.disputed_from()};
 }
 
 void put(Delays* into, const replica::member_delays& what) {

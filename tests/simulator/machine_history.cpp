@@ -218,7 +218,12 @@ void machine::bring_next(const recovered_position& at, const uuid& history) {
       if (archive_.last() == 0 || one.first() <= archive_.last() + 1)
         (void)history::keep(archive_, one, line);
     } else {
+      const bool is_compared_first =
+          !keeping_.has_failed &&
+          keeper_->state().may_differ_from(at.position + 1, one.last(), one.what.entry_epoch);
+      const bool is_file_busy = (keeping_.is_syncing && !keeping_.has_brought) || keeping_.hangs;
       keep_brought(one.from(at.position + 1), line);
+      if (is_compared_first && (is_file_busy || keeping_.has_failed)) return bring_next(at, history);
     }
     process_->who->filed = behind;
     if (!process_->core.handle_past(now, one)) {

@@ -86,7 +86,7 @@ void machine::work_keeper() {
   saved_ = std::max(saved_, std::min(now.delivered - std::min(now.delivered, lag), keeping_.saves_upto));
   if (who()->is_arbitrator) saved_ = std::min(saved_, process_->core.safe_without_arbitrators());
   process_->core.handle_first_unsaved(saved_ + 1);
-  archive_.retain_from(saved_ + 1);
+  archive_.retain_from(history::first_retained(saved_ + 1));
   const replica::file_state before = keeper_->state();
   judge_cut(*by);
   result<void> done = keeper_->settle(*by);
@@ -138,7 +138,7 @@ void machine::keep_brought(const replica::past& what, const replica::view& line)
   if (!keeper_->drop_tail_for(what, filed_.history)) return fail_keeper();
   if (!keeper_->goes_on_with(what, filed_.history)) return;
   around_.seen.reach(state::brought_kept);
-  archive_.retain_from(saved_ + 1);
+  archive_.retain_from(history::first_retained(saved_ + 1));
   if (!keeper_->keep(what, line, 0)) return fail_keeper();
   if (std::exchange(keeping_.has_brought, true)) return;
   after_sync([this] {
@@ -162,7 +162,7 @@ void machine::copy_file(const replica::copy_file& what) {
     copied = std::min(copied, mine.end.position);
     if (!its.can_claim() || !its.newest().continues(mine.end) || !from->archive_.covers(copied + 1)) break;
     around_.seen.reach(state::file_copied);
-    archive_.retain_from(saved_ + 1);
+    archive_.retain_from(history::first_retained(saved_ + 1));
     const replica::past& next = from->archive_.at(copied + 1);
     done = match_and_keep(next, *what.by, 0);
     copied = next.last();

@@ -253,11 +253,20 @@ void history_file::take_brought(const replica::past& what, const replica::view_p
   const bool may_replace_tail = before && kept_.may_have_tail &&
                                 what.first() > kept_.certain_of(fed_.position) &&
                                 std::holds_alternative<replica::order_noop>(what.what.items.front());
-  const bool is_known = what.last() <= fed_.position && !may_replace_tail;
+  const bool may_differ = before && kept_.may_differ_from(what.first(), what.last(), what.what.entry_epoch);
+  const bool is_known = what.last() <= fed_.position && !may_replace_tail && !may_differ;
   if (is_known || (fed_.position != 0 && what.first() > fed_.position + 1)) return;
   batch made{.by = of, .is_brought = true, .before = before};
   add(made, what);
   hand_over(std::move(made));
+}
+
+bool history_file::has_compared(const replica::past& what, const replica::view_ptr& of, const uuid& before) {
+  if (!writer_.is_open() || !kept_.may_differ_from(what.first(), what.last(), what.what.entry_epoch))
+    return true;
+  const replica::boundary which{what.what.entry_epoch, what.first()};
+  if (std::exchange(compared_, which) != which) take_brought(what, of, before);
+  return is_at_rest();
 }
 
 recovered_position history_file::short_of(const recovered_position& state) const {

@@ -74,6 +74,8 @@ class history_file {
   /// What somebody else brings, see `past_sink`. What does not go on from the file is brought once more,
   /// later. `before`: as there; nothing if the donor has confirmed the end of this file.
   void take_brought(const replica::past& what, const replica::view_ptr& of, std::optional<uuid> before);
+  /// False: the application must not get it yet, since a restart would go by what this file has instead.
+  [[nodiscard]] bool has_compared(const replica::past& what, const replica::view_ptr& of, const uuid& before);
   /// Its end, if that lies before `state` in the same history, as after a crash; else `state`.
   [[nodiscard]] recovered_position short_of(const recovered_position& state) const;
   /// The disk is slow: nothing is taken for now.
@@ -219,6 +221,7 @@ class history_file {
   };
   std::deque<mark> ages_;  ///< when it had come to some positions, from what it begins with on
   base::duration batch_delay_{};
+  replica::boundary compared_{};  ///< the last record that was brought in the place of an own one
   base::time_point hurries_until_{}, fed_at_{};
   std::uint64_t fed_bytes_ = 0;  ///< of all that was delivered by then
   replica::file_state kept_;

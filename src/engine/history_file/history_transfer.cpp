@@ -263,8 +263,8 @@ void history_transfer::hear(std::uint64_t turn, past_source::portion what) {
 void history_transfer::advance() {
   if (!source_) return;
   for (; !came_.empty(); came_.pop_front()) {
-    if (!to_.has_room()) return;
     const replica::past& one = came_.front();
+    if (!to_.is_ready(one, line_, before_)) return;
     if (is_for_file_only() && one.last() >= at_.position) {
       if (one.first() <= at_.position) (void)to_.take(one.until(at_.position), line_, before_);
       return ask_behind_state();

@@ -283,7 +283,7 @@ result<void> history_writer::keep(history_batch what) {
 }
 
 result<void> history_writer::keep_as_keeper(history_batch what) {
-  ring_->retain_from(first_unsaved());
+  ring_->retain_from(history::first_retained(first_unsaved()));
   if (!what.is_brought) {
     if (keeper_->is_later_than(*what.by)) return {};  // the replica has yet to hear of a copy
     const position_t kept = what.is_end_kept ? ring_->last() : keeper_->state().shared_with(*what.by);

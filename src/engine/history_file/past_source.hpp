@@ -38,7 +38,8 @@ using past_source_ptr = std::shared_ptr<past_source>;
 
 /// Who takes what is brought; all on the strand.
 struct past_sink {
-  std::function<bool()> has_room;
+  /// For the record that `take` is to get next.
+  std::function<bool(const replica::past&, const replica::view_ptr& of, const uuid& before)> is_ready;
   /// `of`: a view of the history that it is brought from, with where that went on from what was there; null
   /// when it comes out of this node's own file. `before`: the history of the entry before it, as a file names
   /// that. False: it does not go on from what is there.

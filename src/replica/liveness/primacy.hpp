@@ -14,6 +14,10 @@ class primacy {
 
   /// Computes it again, and tells the application of a change. True if the quorum of members was just lost.
   bool judge();
+  /// `judge` would find the same leases. The newest view is committed.
+  [[nodiscard]] bool is_current() const {
+    return lease_until_ == lease_of(*my_.views.newest) && own_.backed_until == storing_.lease();
+  }
   /// Until when the last echoes make me primary in `v`.
   [[nodiscard]] time_point lease_of(const view& v) const;
   [[nodiscard]] time_point next_deadline() const;

@@ -82,9 +82,17 @@ void trimming::trim_window(position_t lacked) {
     if (is_lacked &&
         (my_.views.newest_at > my_.progress.applied() || beside <= 2 * my_.settings.window_bytes))
       break;
+    if (is_history_kept && is_view_for_joiners(my_.log.start())) break;
     if ((is_history_kept || !my_.file.id.is_nil() || my_.progress.is_durable()) && waits_for_file()) break;
     shares.drop(log_.trim_front());
   }
+}
+
+// In a small window the view that admits a joiner could push out the view that it needs next, again and
+// again.
+bool trimming::is_view_for_joiners(position_t at) const {
+  const bool is_among_last = at + my_.views.newest->members.size() > my_.log.end();
+  return is_among_last && my_.log.at(at).what == kind::view && is_data_awaited();
 }
 
 // The history file takes entries in batches. A large payload must not push those out that wait for the next.

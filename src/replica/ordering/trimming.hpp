@@ -25,6 +25,7 @@ class trimming {
   [[nodiscard]] position_t held_by_all(const view& in) const;
   void trim_window(position_t lacked);
   [[nodiscard]] bool is_data_awaited() const;
+  [[nodiscard]] bool is_view_for_joiners(position_t at) const;
   [[nodiscard]] bool waits_for_file() const;
   [[nodiscard]] position_t pinned_from() const;
   [[nodiscard]] position_t missed_from() const;

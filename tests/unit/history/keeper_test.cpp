@@ -233,5 +233,39 @@ TEST(Keeper, MakesNoClaimAfterItBeganAnewUntilItHasAViewOfItsOwnEra) {
   EXPECT_TRUE(kept.state().can_claim());
 }
 
+TEST(Keeper, VouchesForNoPaddingWhereItsApplicationWasBroughtATail) {
+  testing::power_cut_disk disk(1);
+  ring file(disk, ring::bytes_min);
+  keeper kept(file, 4096);
+  replica::view by;
+  by.history = by.root = uuid{{2}};
+  by.number = by.keepers.era = 1000;
+  const auto entry = [](position_t at, base::epoch_t epoch, replica::order_item item) {
+    past one;
+    one.what.first = at;
+    one.what.entry_epoch = epoch;
+    one.what.items.push_back(std::move(item));
+    return one;
+  };
+  ASSERT_TRUE(kept.relabel({.does = replica::label_file::step::take_new_id}, uuid{{1}}) && kept.settle(by) &&
+              kept.allow_tail(true));
+  ASSERT_TRUE(kept.keep(entry(1, 1, replica::order_view{std::make_shared<const replica::view>(by)}), by, 1));
+  for (position_t at = 2; at <= 200; ++at)
+    ASSERT_TRUE(kept.keep(entry(at, at < 5 ? 1 : 2, replica::order_noop{}), by, 1));
+  ASSERT_TRUE(kept.sync(1));
+  const auto bring = [&](position_t at) {
+    return kept.drop_tail_for(entry(at, 1, replica::order_run{{uuid{{7}}, 1}, 1, 1}), by.history);
+  };
+
+  ASSERT_TRUE(bring(4));
+  EXPECT_EQ(kept.entry_of({by.history, 5}, 2).epoch, 2U) << "nothing has differed so far";
+  ASSERT_TRUE(bring(5));
+  const keeper reopened(file, 4096);
+  EXPECT_EQ(reopened.state().end.position, 200U) << "only the group's view may cut it";
+  EXPECT_EQ(reopened.entry_of({by.history, 4}, 2).epoch, 1U);
+  EXPECT_EQ(reopened.entry_of({by.history, 5}, 2).epoch, 0U);
+  EXPECT_TRUE(reopened.entry_of({by.history, 5}, 2).may_lack_messages);
+}
+
 }  // namespace
 }  // namespace hauberk::history

@@ -146,7 +146,10 @@ void transport::inside::report(connection_id id, simulated_connection& one) {
       owner.on_up(id, one.token != 0, one.socket.remote().address, std::move(*up));
     }
   }
-  if (!batch.empty()) owner.on_messages(id, std::move(batch));
+  if (!batch.empty()) {
+    owner.on_messages(id, std::move(batch));
+    owner.after_messages(follow_up::later);
+  }
   if (bulk_bytes != 0) owner.on_written(id, bulk_bytes);
   one.is_over = end.has_value();
   if (end) owner.on_down(id, one.token, std::move(*end));
@@ -229,6 +232,7 @@ void transport::set_dial_timeout(base::duration longest) { inside_->how.dial_tim
 void transport::set_silence(base::duration longest) { inside_->how.silence_max = longest; }
 
 void transport::post(std::function<void()> task) { inside_->post(std::move(task)); }
+void transport::dispatch(std::function<void()> task) { inside_->post(std::move(task)); }
 void transport::post_long(std::function<void()> task) { inside_->post(std::move(task)); }
 
 void transport::set_alarm(base::time_point when, std::function<void()> task) {

@@ -290,7 +290,7 @@ class one_keeper : public one_member {
     my_.become_joiner();
     joining_.begin_again({the_history, 10});
     my_.primary.told_view = std::make_shared<const view>(durable_view());  // so it can replay
-    storing_.handle_file(file_of('a', 10), 0);
+    (void)storing_.handle_file(file_of('a', 10), 0);
     my_.now += 1min;
   }
   /// That node has no data to found from.
@@ -329,7 +329,7 @@ TEST_F(one_keeper, counts_only_what_its_file_has_of_this_history_and_era) {
   log_.store_upto(2);
   commit(durable_view());
   const auto says = [&](file_state file) {
-    storing_.handle_file(std::move(file), 0);
+    (void)storing_.handle_file(std::move(file), 0);
     return storing_.said_by(*my_.views.committed->find_name("a")).upto;
   };
   file_state file = file_of('a', 2);
@@ -352,17 +352,17 @@ TEST_F(one_keeper, knows_that_a_voter_with_a_file_that_works_is_becoming_a_keepe
   voted.keepers.now = keepers_of("ab");
   log_.store_upto(2);
   commit(std::move(voted));
-  storing_.handle_file(file_of('a', 2), 0);
-  storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
+  (void)storing_.handle_file(file_of('a', 2), 0);
+  (void)storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
   const auto becoming = [&] {
     std::string names;
     for (const keeper_status& one : storing_.statuses()) names += one.is_becoming_one ? one.name : "";
     return names;
   };
   EXPECT_EQ(becoming(), "") << "the file of c has failed";
-  storing_.handle(peer_of('c'), synced{process_of('c'), 0, 2});
+  (void)storing_.handle(peer_of('c'), synced{process_of('c'), 0, 2});
   EXPECT_EQ(becoming(), "c");
-  storing_.handle(peer_of('b'), synced{process_of('z'), 2, 2});
+  (void)storing_.handle(peer_of('b'), synced{process_of('z'), 2, 2});
   EXPECT_EQ(becoming(), "bc") << "b has a new file";
 }
 
@@ -379,9 +379,9 @@ TEST_F(one_keeper, ends_a_change_of_keepers_only_by_a_count_in_its_own_era) {
   log_.store_upto(2);  // as a joiner from a later era may say
   commit(std::move(changing));
   my_.primary.is_backed = true;
-  storing_.handle_file(file_of('a', 2), 0);
+  (void)storing_.handle_file(file_of('a', 2), 0);
   EXPECT_EQ(keeper_changes_.next_step(), std::nullopt);
-  storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
+  (void)storing_.handle(peer_of('b'), synced{process_of('b'), 2, 2});
   EXPECT_EQ(keeper_changes_.next_step(), (keeper_set{2, keepers_of("ab"), {}, false}));
 }
 
@@ -392,9 +392,9 @@ TEST_F(one_keeper, counts_by_the_new_keepers_alone_only_once_they_have_the_end_o
   log_.store_upto(2);
   commit(std::move(alone));
   storing_.note_committed(*my_.views.committed, 2);
-  storing_.handle(peer_of('b'), synced{process_of('b'), 1, 0});
+  (void)storing_.handle(peer_of('b'), synced{process_of('b'), 1, 0});
   EXPECT_EQ(storing_.counted(), 0U);
-  storing_.handle(peer_of('b'), synced{process_of('b'), 2, 0});
+  (void)storing_.handle(peer_of('b'), synced{process_of('b'), 2, 0});
   EXPECT_EQ(storing_.counted(), 2U);
 }
 
@@ -409,7 +409,7 @@ TEST_F(keeping_arbitrator, holds_its_log_while_its_file_fills_a_gap) {
   log_.store_upto(12);
   commit(durable_view());
   log_.stabilize_upto(12);
-  storing_.handle_file(file_of('a', 5), 0);
+  (void)storing_.handle_file(file_of('a', 5), 0);
   const auto start_once_filed = [&](position_t upto) {
     (void)feed_.next(upto);
     trimming_.trim();
@@ -426,9 +426,9 @@ TEST_F(keeping_arbitrator, keeps_what_is_neither_in_two_other_files_nor_saved_by
   with_me.members.front().arbitrator = true;
   log_.store_upto(2);
   commit(std::move(with_me));
-  storing_.handle_file(file_of('a', 9), 0);
+  (void)storing_.handle_file(file_of('a', 9), 0);
   const auto safe_once = [&](char name, position_t filed, position_t saved) {
-    storing_.handle(peer_of(name), synced{process_of(name), filed, 2, saved + 1});
+    (void)storing_.handle(peer_of(name), synced{process_of(name), filed, 2, saved + 1});
     return storing_.safe_without_arbitrators();
   };
   EXPECT_EQ(safe_once('b', 9, 0), 0U) << "only one other file has anything";
@@ -458,7 +458,7 @@ TEST_F(one_keeper, founds_once_a_quorum_has_promised) {
     file.promised_to = promise.to;
     return file;
   };
-  storing_.handle_file(promised(file_of('a', 10)), promise.number);
+  (void)storing_.handle_file(promised(file_of('a', 10)), promise.number);
   EXPECT_FALSE(founds());
   hear('b', promised(file_of('b', 10)));
   EXPECT_TRUE(founds());
@@ -493,7 +493,7 @@ TEST_F(one_keeper, with_a_copy_from_beyond_all_files_goes_on_from_the_line_of_th
     file.promised_to = promise.to;
     return file;
   };
-  storing_.handle_file(promised(file_of('a', 10)), promise.number);
+  (void)storing_.handle_file(promised(file_of('a', 10)), promise.number);
   for (const char name : {'b', 'c'}) hear(name, promised(of_later(name)));
   ASSERT_TRUE(founds());
   EXPECT_EQ(refounding_.planned()->history.base->history, later.history);
@@ -509,7 +509,7 @@ TEST_F(one_keeper, takes_nothing_from_its_own_file_while_that_has_no_id) {
     return asked<bring_history>().value_or(bring_history{}).may_use_own;
   };
   EXPECT_FALSE(may_use_own()) << "its entries may never have been stored";
-  storing_.handle_file(file_of('a', 10), 0);
+  (void)storing_.handle_file(file_of('a', 10), 0);
   EXPECT_TRUE(may_use_own());
 }
 
@@ -528,12 +528,12 @@ TEST_F(one_keeper, as_follower_releases_the_entries_of_others_only_when_it_is_to
   commit(durable_view());
   log_.append_noop(my_.epoch(), {});
   log_.apply_past();
-  storing_.handle_file(file_of('a', 3), 0);
-  storing_.handle(peer_of('c'), synced{process_of('c'), 3, 2});
+  (void)storing_.handle_file(file_of('a', 3), 0);
+  (void)storing_.handle(peer_of('c'), synced{process_of('c'), 3, 2});
   storing_.advance();
   ASSERT_EQ(storing_.counted(), 3U);
   EXPECT_EQ(my_.progress.released(), 2U);
-  storing_.handle(peer_of('b'), synced{process_of('b'), 0, 3});
+  (void)storing_.handle(peer_of('b'), synced{process_of('b'), 0, 3});
   EXPECT_EQ(my_.progress.released(), 3U);
 }
 
