@@ -74,6 +74,7 @@ class administrator {
   [[nodiscard]] std::vector<node*> shuffled();
   [[nodiscard]] bool is_sound(const node& one) const;
   void start(node& one, start_order how = {});
+  void start_from_backup(node& one, const start_order& how);
 
   // meddling.cpp
   void meddle(node& one);

@@ -360,6 +360,15 @@ void administrator::give_up_other_side(node& at) {
     if (replica_of(*one) != nullptr && replica_of(*one)->current().history != kept) wipe(*one);
 }
 
+// START 1 refuses a backup from the run after another restore, and says what to do.
+void administrator::start_from_backup(node& one, const start_order& how) {
+  start(one, how);
+  group_.run_until([&] { return one.serves() || !one.is_up(); }, stop_max);
+  if (!one.has_complained_of("If the data are a backup, move ")) return;
+  one.disk.remove(one.history_file());
+  start(one, how);
+}
+
 void administrator::wipe(node& at) {
   stop_in_order(at);
   at.say("is wiped");

@@ -416,7 +416,7 @@ void administrator::crash_after_restore(node& restored) {
   group_.book.excuse_loss();
   const bool says_so = !group_.is_mariadb && more == 0;
   const bool forces = group_.is_mariadb ? more == 0 : more != 0 || group_.keeps_three_keepers();
-  start(restored, {.bootstraps = true, .forces = forces, .is_restored = says_so});
+  start_from_backup(restored, {.bootstraps = true, .forces = forces, .is_restored = says_so});
   if (!group_.run_until([&] { return restored.serves(); }, stop_max))
     fail("restore_works", group_.describe());
   const std::string history = to_string(replica_of(restored)->current().history);

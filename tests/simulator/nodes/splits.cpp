@@ -172,12 +172,7 @@ void administrator::start_overruled_node_first() {
   const bool says_nothing = how == way::backup_of_folder && !group_.is_durable && chance_.percent(50);
   const start_order order{
       .bootstraps = says_nothing, .forces = !says_nothing, .is_restored = how != way::force && !says_nothing};
-  start(chosen, order);
-  group_.run_until([&] { return chosen.serves() || !chosen.is_up(); }, stop_max);
-  if (chosen.has_complained_of("If the data are a backup, move ")) {
-    chosen.disk.remove(chosen.history_file());
-    start(chosen, order);
-  }
+  start_from_backup(chosen, order);
   const auto have_joined = [&] {
     for (node* one : chosen.serves() ? others : std::vector<node*>()) start(*one);
     return std::ranges::all_of(others, [](node* one) { return one->is_arbitrator || one->serves(); });
