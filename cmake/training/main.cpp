@@ -50,7 +50,8 @@ class chat_member {
     while (!stop.stop_requested()) {
       const auto next = handle.receive(100ms);
       const auto* const got = next ? std::get_if<message>(&*next) : nullptr;
-      if ((got != nullptr && got->mine()) || (next && std::holds_alternative<outcome>(*next))) ended_.release();
+      if ((got != nullptr && got->mine()) || (next && std::holds_alternative<outcome>(*next)))
+        ended_.release();
     }
   }
 
@@ -72,7 +73,8 @@ class ledger_member {
   ledger state_;
 
  public:
-  ledger_member(const config& options, const host& hooks) : handle(must(service::start(options, state_, hooks))) {}
+  ledger_member(const config& options, const host& hooks)
+      : handle(must(service::start(options, state_, hooks))) {}
 
   void write(std::string_view text, std::ptrdiff_t count) {
     const auto ended = std::make_shared<std::latch>(count - 1);
@@ -82,7 +84,9 @@ class ledger_member {
     must(handle.submit(text, patience));
     ended->wait();
   }
-  void read() { must(handle.read([] {}, patience)); }
+  void read() {
+    must(handle.read([] {}, patience));
+  }
 
   service handle;
 };

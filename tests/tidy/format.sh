@@ -12,6 +12,6 @@ if [ -z "$tool" ] || ! "$tool" --version | grep -q "version $wanted\."; then
 fi
 mode=(--dry-run -Werror)
 [ "${1:-}" = --fix ] && mode=(-i)
-find include src tests bench examples \( -name '*.cpp' -o -name '*.hpp' -o -name '*.h' -o -name '*.c' \) -print0 |
+find include src tests bench examples cmake/training \( -name '*.cpp' -o -name '*.hpp' -o -name '*.h' -o -name '*.c' \) -print0 |
   xargs -0 "$tool" --style=file "${mode[@]}"
 echo "format: all as .clang-format says"
