@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "api/metrics/metrics.hpp"
-#include "api/options/option_setters.hpp"
+#include "api/options/option_table.hpp"
 #include "base/format.hpp"
 
 namespace hauberk {
@@ -54,7 +54,7 @@ void print_metrics() {
   for (const metric_section& section : metric_sections()) {
     print_head(section.heading, {"name", "C++ member", "type", "meaning"});
     for (const metric_row& row : section.rows)
-      print_row({code(row.name), code(row.member.name), prometheus_type(row.type),
+      print_row({code(row.name), code(row.member.name), prometheus_type(row),
                  row.manual.empty() ? row.help : row.manual});
   }
   print_head("Reasons for refused links", {"reason", "meaning"});

@@ -13,19 +13,12 @@
 
 namespace hauberk {
 
-enum class metric_type {
-  gauge,
-  counter,
-  time_counter,     ///< a counter of nanoseconds, shown in seconds
-  time_gauge,       ///< a gauge of nanoseconds, shown in seconds
-  date,             ///< a gauge in Unix time; 0 = not known, and left out of the Prometheus text
-  histogram,        ///< of durations, shown in seconds
-  refusal_counter,  ///< the Prometheus text has a sample for each of `refusal_reasons`
+enum class metric_unit {
+  plain,        ///< a number that is shown as it is, or a histogram of durations
+  nanoseconds,  ///< shown in seconds
+  date,         ///< Unix time; 0 = not known, and left out of the Prometheus text
+  refusals,     ///< the Prometheus text has a sample for each of `refusal_reasons`
 };
-
-[[nodiscard]] constexpr bool is_time(metric_type type) {
-  return type == metric_type::time_counter || type == metric_type::time_gauge;
-}
 
 /// Where the value comes from: a member of the snapshot or of the replica's status in it, or a function.
 using metric_source = std::variant<std::uint64_t engine::snapshot::*, std::int64_t engine::snapshot::*,
@@ -42,9 +35,9 @@ struct metric_member {
 };
 
 struct metric_row {
-  std::string_view name;  ///< for Prometheus; that of a counter ends in `_total`
-  metric_type type;
+  std::string_view name;  ///< for Prometheus; the ending `_total` makes it a counter
   metric_source source;
+  metric_unit unit = metric_unit::plain;
   std::string_view help;            ///< one line for Prometheus and for the manual
   std::string_view manual = {};     ///< replaces `help` in the manual; may be Markdown
   bool needs_history_file = false;  ///< left out of the Prometheus text while that file is missing or empty

@@ -99,7 +99,7 @@ result<double> metric_named(std::string_view name, const engine::snapshot& from)
                        fmt::format("{0} is a histogram: ask for {0}_count or {0}_sum", name));
       } else if (suffix.empty()) {
         const auto number = std::get<std::uint64_t>(value);
-        return is_time(row.type) ? seconds_of(number) : static_cast<double>(number);
+        return row.unit == metric_unit::nanoseconds ? seconds_of(number) : static_cast<double>(number);
       }
     }
   return error(

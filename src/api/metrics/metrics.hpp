@@ -22,7 +22,7 @@ using metric_value = std::variant<std::uint64_t, histogram>;
 }
 
 /// "counter", "gauge" or "histogram".
-[[nodiscard]] std::string_view prometheus_type(metric_type type);
+[[nodiscard]] std::string_view prometheus_type(const metric_row& row);
 
 /// See `group::metrics`.
 [[nodiscard]] metrics metrics_of(const engine::snapshot& from, std::string group, std::string node);

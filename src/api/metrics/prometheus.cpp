@@ -3,6 +3,7 @@
 #include <charconv>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 #include "api/metrics/metrics.hpp"
 #include "base/prometheus.hpp"
@@ -26,17 +27,20 @@ class page {
 
   void add(const metric_row& row, const metric_value& value) {
     if (row.needs_history_file && common_.history_file_start == 0) return;
-    if (row.type == metric_type::histogram) return add_histogram(row, std::get<histogram>(value));
+    if (const auto* times = std::get_if<histogram>(&value)) return add_histogram(row, *times);
     const auto number = std::get<std::uint64_t>(value);
-    if (row.type == metric_type::date && number == 0) return;
+    if (row.unit == metric_unit::date && number == 0) return;
     begin(row);
-    if (row.type == metric_type::refusal_counter) {
-      for (const refusal_reason& reason : refusal_reasons())
-        sample(row.name, label("reason", reason.label), std::to_string(common_.refused.*reason.cxx));
-    } else if (row.type == metric_type::date) {
-      sample(row.name, "", std::to_string(static_cast<std::int64_t>(number)));
-    } else {
-      sample(row.name, "", is_time(row.type) ? digits(seconds_of(number)) : std::to_string(number));
+    switch (row.unit) {
+      case metric_unit::plain:
+        return sample(row.name, "", std::to_string(number));
+      case metric_unit::nanoseconds:
+        return sample(row.name, "", digits(seconds_of(number)));
+      case metric_unit::date:
+        return sample(row.name, "", std::to_string(static_cast<std::int64_t>(number)));
+      case metric_unit::refusals:
+        for (const refusal_reason& reason : refusal_reasons())
+          sample(row.name, label("reason", reason.label), std::to_string(common_.refused.*reason.cxx));
     }
   }
 
@@ -56,7 +60,7 @@ class page {
     sample(name + "_count", "", std::to_string(so_far));
   }
   void begin(const metric_row& row) {
-    text_ += base::prometheus::heading(row.name, row.help, prometheus_type(row.type));
+    text_ += base::prometheus::heading(row.name, row.help, prometheus_type(row));
   }
   void sample(std::string_view name, const std::string& more_labels, std::string_view value) {
     text_ += base::prometheus::sample(name, labels_ + more_labels, value);
@@ -68,11 +72,9 @@ class page {
 
 }  // namespace
 
-std::string_view prometheus_type(metric_type type) {
-  if (type == metric_type::histogram) return "histogram";
-  return type == metric_type::gauge || type == metric_type::time_gauge || type == metric_type::date
-             ? "gauge"
-             : "counter";
+std::string_view prometheus_type(const metric_row& row) {
+  if (std::holds_alternative<histogram engine::snapshot::*>(row.source)) return "histogram";
+  return row.name.ends_with("_total") ? "counter" : "gauge";
 }
 
 std::string prometheus_of(const engine::snapshot& from, std::string group, std::string node) {

@@ -134,20 +134,21 @@ engine::snapshot busy_node() {
 
 TEST(MetricTable, EachRowIsInThePrometheusTextAndCanBeReadByName) {
   const engine::snapshot node = busy_node();
-  const auto samples = read(prometheus_of(node, "g", "n"));
+  const std::string page = prometheus_of(node, "g", "n");
+  const auto samples = read(page);
   for (const metric_section& section : metric_sections())
     for (const metric_row& row : section.rows) {
       const std::string name(row.name);
       SCOPED_TRACE(name);
       EXPECT_TRUE(name.starts_with("hauberk_"));
-      EXPECT_EQ(name.ends_with("_total"), prometheus_type(row.type) == "counter");
+      EXPECT_EQ(name.ends_with("_total"), page.find("# TYPE " + name + " counter\n") != std::string::npos);
       const auto expect_equal = [&](const std::string& sample) {
         EXPECT_EQ(metric_named(sample, node).value(), samples.at(sample + R"({group="g",node="n"})"));
       };
-      if (row.type == metric_type::histogram) {
+      if (prometheus_type(row) == "histogram") {
         expect_equal(name + "_count");
         expect_equal(name + "_sum");
-      } else if (row.type != metric_type::refusal_counter) {
+      } else if (row.unit != metric_unit::refusals) {
         expect_equal(name);
       }
     }
