@@ -78,7 +78,8 @@ TEST_F(MyCnf, GeneratedFilesMeanWhatTheyMeanToMariaDb) {
     const my_cnf ours = read(path);
     // That program does not know the server's variables.
     const bool is_refused = std::ranges::any_of(ours.flaws, [](const my_cnf::flaw& one) {
-      return one.stops_server && one.change.find("no such variable") == std::string::npos;
+      return one.problem.starts_with("the server does not start") &&
+             one.change.find("no such variable") == std::string::npos;
     });
     ASSERT_EQ(is_refused, said.status != 0) << texts;
     std::string arguments;
@@ -109,7 +110,7 @@ TEST_F(MyCnf, AFileThatStopsTheServerStillServesACommand) {
   EXPECT_EQ(option(lines, "gmcast.segment"), "2");
   const my_cnf said = read(folder_ / "my.cnf");
   ASSERT_EQ(said.flaws.size(), 1U);
-  EXPECT_TRUE(said.flaws.front().stops_server);
+  EXPECT_TRUE(said.flaws.front().problem.starts_with("the server does not start"));
   EXPECT_THAT(said.flaws.front().what, HasSubstr("'gmcast.segment' in " + (folder_ / "my.cnf") + ", line 6"));
 }
 

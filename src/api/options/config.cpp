@@ -71,7 +71,7 @@ class parser {
  private:
   void use_server_profile() {
     to_.is_server = to_.security.allows_open_key = true;
-    for (const auto& [key, value] : options::server_defaults()) set_default(key, std::string(value));
+    for (const auto& [key, value] : options::server_defaults) set_default(key, std::string(value));
   }
 
   void set_default(std::string_view key, const std::string& value) {
@@ -214,14 +214,10 @@ class parser {
     return {};
   }
 
-  [[nodiscard]] std::uint16_t base_port() const {
-    return static_cast<std::uint16_t>(grammar::parse_number(to_.base_port).value_or(4567));
-  }
-
   void complete(std::vector<std::string>& hosts) const {
     for (std::string& one : hosts)
       if (const auto address = grammar::parse_address(one); address && !address->port)
-        one = grammar::join_address(address->host, base_port());
+        one = grammar::join_address(address->host, to_.base_port);
   }
 
   /// Anybody who reaches a plaintext port can join. A cluster on one machine needs no port that others reach.
@@ -234,7 +230,7 @@ class parser {
     if (to_.listen.empty()) {
       const auto own = grammar::parse_address(to_.node_address);
       const std::string host = !own ? "::1" : own->host == "localhost" ? "127.0.0.1" : own->host;
-      set_default("gmcast.listen_addr", grammar::join_address(host, base_port()));
+      set_default("gmcast.listen_addr", grammar::join_address(host, to_.base_port));
     } else if (std::ranges::any_of(to_.listen, is_wildcard) && !given_.contains("gmcast.allowed")) {
       set_default("gmcast.allowed", "127.0.0.0/8,::1");
     }
@@ -256,7 +252,7 @@ class parser {
     if (to_.listen.empty()) {
       to_.has_default_listener = true;
       set_default("gmcast.listen_addr",
-                  grammar::join_address(has_ipv6_address() ? "::" : "0.0.0.0", base_port()));
+                  grammar::join_address(has_ipv6_address() ? "::" : "0.0.0.0", to_.base_port));
     }
     complete(to_.listen);
     complete(to_.peers);
@@ -271,7 +267,7 @@ class parser {
 
     const auto listening = grammar::parse_address(to_.listen.front());
     std::string host = listening->host;
-    std::uint16_t port = listening->port.value_or(base_port());
+    std::uint16_t port = listening->port.value_or(to_.base_port);
     if (host == "::" || host == "0.0.0.0") host.clear();
     if (!to_.base_host.empty()) host = to_.base_host;
     if (const auto told = grammar::parse_address(to_.node_address)) {
@@ -463,11 +459,10 @@ result<config> config::load(std::string_view file) {
 
 result<std::string> config::get(std::string_view key) const {
   const options::row* row = options::find(key);
-  const auto found = values_->in_force.find(row == nullptr ? key : row->key);
-  if (found == values_->in_force.end())
+  if (row == nullptr)
     return bad("unknown option '" + std::string(key) + "': did you mean '" +
                std::string(options::nearest(key)) + "'?");
-  return found->second;
+  return values_->in_force.at(std::string(row->key));
 }
 
 std::vector<option_info> config::known_options() {

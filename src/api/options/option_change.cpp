@@ -140,12 +140,8 @@ result<void> set_common(engine::common_settings& to, const std::string& key, con
   if (outcome.what == verdict::kind::not_allowed)
     return bad(shown(key, value) + " is not allowed: expected " + std::string((*found)->allowed));
   if (outcome.what == verdict::kind::refused) return bad(shown(key, value) + ": " + outcome.words);
-  to.security = std::move(changed.security);
-  to.compression = changed.compression;
-  to.flow = changed.replication.policy;
-  to.is_durable = changed.is_durable;
-  to.is_encrypted = *changed.wants_tls;
-  to.timing = {changed.replication.keepalive_period, changed.replication.suspect_timeout};
+  changed.encrypted = *changed.wants_tls;
+  to = changed.common();
   return {};
 }
 

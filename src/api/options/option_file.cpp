@@ -259,8 +259,7 @@ class reader {
     if (const auto file = argument_of("include", directive);
         file && (!take_file(from / *file, depth + 1) || !file->starts_with('/')))
       made_.flaws.push_back({shown(one), "name an existing file by its full path",
-                             "the server skips " + shown(one) + ", because it cannot read that file", false,
-                             true});
+                             "the server skips " + shown(one) + ", because it cannot read that file", true});
     const auto folder = argument_of("includedir", directive);
     if (!folder) return true;
     std::error_code failure;
@@ -315,11 +314,9 @@ class reader {
   /// Notes a flaw. Returns whether the server goes on without the rest of this file.
   bool gives_up(const std::string& what, const std::string& change, std::size_t depth) {
     const bool stops = depth == 0;
-    made_.flaws.push_back({what, change,
-                           (stops ? "the server does not start because of "
-                                  : "the server skips the rest of a file because of ") +
-                               what,
-                           stops});
+    const char* const outcome =
+        stops ? "the server does not start because of " : "the server skips the rest of a file because of ";
+    made_.flaws.push_back({what, change, outcome + what});
     return !stops;
   }
 

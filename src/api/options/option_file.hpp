@@ -30,8 +30,7 @@ struct my_cnf {
   };
   struct flaw {
     std::string what, change;
-    std::string problem;        ///< a sentence about `what`
-    bool stops_server = false;  ///< else the server passes over a file
+    std::string problem;  ///< a sentence: the server does not start because of `what`, or passes over a file
     bool may_be_meant = false;  ///< as an include of a file that only some machines have
   };
 

@@ -9,10 +9,6 @@ namespace {
 constexpr std::size_t named_max = 100;   // Galera's own list has some 60 that are not needed
 constexpr std::size_t unknown_max = 16;  // a line for each of them
 
-std::string and_more(std::size_t all, std::size_t named) {
-  return all > named ? " and " + std::to_string(all - named) + " more" : "";
-}
-
 }  // namespace
 
 void remarks::named::add(const std::string& key) {
@@ -36,8 +32,9 @@ void remarks::write(config::values& to) const {
   to.warnings = to.notes.size();
   for (const auto& [key, line] : notes_) to.notes.push_back(line);
   if (unneeded_.first.empty()) return;
-  const std::string line = "options not needed here, ignored: " + base::join(unneeded_.first, ", ");
-  to.notes.push_back(line + and_more(unneeded_.all.size(), unneeded_.first.size()));
+  to.notes.push_back("options not needed here, ignored: " + base::join(unneeded_.first, ", "));
+  if (const std::size_t more = unneeded_.all.size() - unneeded_.first.size(); more != 0)
+    to.notes.back() += " and " + std::to_string(more) + " more";
 }
 
 }  // namespace hauberk::options

@@ -111,8 +111,7 @@ verdict set_history_name(draft& to, const std::string& text) {
   const bool is_plain =
       text != "." && text != ".." && text.size() <= 200 && text.find('/') == std::string::npos;
   if (!is_plain) return no_effect("expected the name of a file, without a folder: use gcache.dir for that");
-  if (text.empty()) return good();
-  to.history_name = text;
+  if (!text.empty()) to.history_name = text;
   return good();
 }
 
@@ -149,7 +148,6 @@ section timeout_options() {
       {.key = "evs.keepalive_period",
        .type = option_type::duration,
        .fallback = "PT0.1S",
-       .allowed = some_time,
        .change = change_kind::group,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.keepalive_period; }),
        .meaning = "time between two heartbeats",
@@ -157,7 +155,6 @@ section timeout_options() {
       {.key = "evs.suspect_timeout",
        .type = option_type::duration,
        .fallback = "PT1S",
-       .allowed = some_time,
        .change = change_kind::group,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.suspect_timeout; }),
        .meaning = "after this silence a member is suspected, and is no longer primary itself",
@@ -166,7 +163,6 @@ section timeout_options() {
       {.key = "evs.inactive_timeout",
        .type = option_type::duration,
        .fallback = "PT5S",
-       .allowed = some_time,
        .change = change_kind::node,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.inactive_timeout; }),
        .meaning = "after this silence a member is removed",
@@ -174,7 +170,6 @@ section timeout_options() {
       {.key = "gmcast.peer_timeout",
        .type = option_type::duration,
        .fallback = "PT3S",
-       .allowed = some_time,
        .change = change_kind::node,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.sockets.dial_timeout; }),
        .meaning = "limit for opening a connection; then the log names a joining node's missing links",
@@ -183,7 +178,6 @@ section timeout_options() {
       {.key = "gmcast.time_wait",
        .type = option_type::duration,
        .fallback = "PT1S",
-       .allowed = some_time,
        .change = change_kind::node,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.meshing.retry_max; }),
        .meaning = "longest pause between two attempts to connect to an address",
@@ -214,7 +208,6 @@ section flow_options() {
        .manual = "How far this node's application may [fall behind](../membership.md#slow-applications) "
                  "before `gcs.fc_policy` applies."},
       {.key = "gcs.fc_policy",
-       .type = option_type::text,
        .fallback = "throttle",
        .allowed = "throttle, demote or evict",
        .change = change_kind::group,
@@ -250,7 +243,6 @@ section flow_options() {
        .manual = "How long messages may be collected into [batches](../membership.md#batches). 0 turns "
                  "batches off."},
       {.key = "gcs.read_lease",
-       .type = option_type::text,
        .fallback = "never",
        .allowed = "yes, no, auto or never",
        .change = change_kind::node,
@@ -284,14 +276,12 @@ section flow_options() {
       {.key = "cert.optimistic_pa",
        .type = option_type::boolean,
        .fallback = "yes",
-       .allowed = yes_or_no,
        .change = change_kind::node,
        .apply = check_boolean,
        .meaning = "at a MariaDB server: no applies a transaction after all that its sender had",
        .manual = "With `no`, a MariaDB server applies a transaction only after everything that the "
                  "originating server had committed before it."},
       {.key = "repl.nonblocking_ddl",
-       .type = option_type::text,
        .fallback = "no",
        .allowed = "no, yes or with_binlog",
        .change = change_kind::node,
@@ -302,14 +292,12 @@ section flow_options() {
            "that a client of this MariaDB server sends."},
       {.key = "io.threads",
        .type = option_type::integer,
-       .fallback = "",
        .allowed = "1 to 256",
        .apply = size_at(1, 256, [](draft& v) { return &v.sockets.io_threads; }),
        .meaning = "threads that encrypt in parallel under load. Default: one a peer, fewer than cores",
        .manual = "The number of threads that encrypt in parallel under load. The default is one per "
                  "configured peer and at least two, but fewer than there are cores."},
       {.key = "socket.ssl_compression",
-       .type = option_type::text,
        .fallback = "none",
        .allowed = "none, lz4, zstd, zstd:1 to zstd:19, yes (lz4) or no (none)",
        .change = change_kind::group,
@@ -331,14 +319,12 @@ section flow_options() {
        .meaning = "1 and 2 add a CRC-32C to each plaintext frame; TLS needs none",
        .manual = "1 and 2 both add a CRC-32C to each frame of a plaintext link. TLS links need none."},
       {.key = "socket.recv_buf_size",
-       .type = option_type::text,
        .fallback = "auto",
        .allowed = "auto, or a size up to 1G",
        .apply = kernel_buffer_at([](draft& v) { return &v.sockets.receive_buffer_bytes; }),
        .meaning = "the kernel's receive buffer of each link",
        .manual = "The size of the kernel's receive buffer for each link."},
       {.key = "socket.send_buf_size",
-       .type = option_type::text,
        .fallback = "auto",
        .allowed = "auto, or a size up to 1G",
        .apply = kernel_buffer_at([](draft& v) { return &v.sockets.send_buffer_bytes; }),
@@ -367,15 +353,12 @@ section history_options() {
        .manual = "The part of the history that is also kept in memory. It is raised to `evs.send_window` if "
                  "you set that higher."},
       {.key = "gcache.dir",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "a folder",
        .apply = text_at([](draft& v) { return &v.history_dir; }),
        .meaning = "folder of the history file. Default: node.state_dir. Empty: only in memory",
        .manual = "The directory of the history file. The default is `node.state_dir`. With an empty value, "
                  "the history is kept only in memory."},
       {.key = "gcache.name",
-       .type = option_type::text,
        .fallback = "hauberk.history",
        .allowed = "the name of a file, without a folder",
        .apply = set_history_name,
@@ -383,15 +366,12 @@ section history_options() {
        .manual = "The name of the history file. If you set `node.state_file`, the default is `history.` "
                  "followed by that name. A MariaDB server ignores this option."},
       {.key = "gcache.spool_size",
-       .type = option_type::text,
        .fallback = "auto",
        .allowed = "a size such as 20G, or auto for half of the volume's free space",
        .apply = set_spool_size,
        .meaning = "disk space beyond gcache.size for a slow application or a joiner; 0: none",
        .manual = "The disk space that the [spool](../history.md#the-spool) may use. 0 turns the spool off."},
       {.key = "gcache.encryption",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = yes_or_no,
        .apply = set_encryption,
        .meaning = "encrypts the history file and the spool. Default: yes if there is a key file",
@@ -399,8 +379,6 @@ section history_options() {
            "Whether the history file and the spool are [encrypted](../history.md#encryption). The default "
            "is `yes` if a key file is set. Without a key file, `yes` is ignored with a warning."},
       {.key = "gcache.encryption_key_file",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "a file with at least 16 random bytes: raw, hex or base64",
        .change = change_kind::node,
        .apply = text_at([](draft& v) { return &v.encryption.key_file; }),
@@ -408,15 +386,11 @@ section history_options() {
        .manual = "The key of the history file. Naming another file while the node runs "
                  "[changes the key](../history.md#change-the-key)."},
       {.key = "gcache.encryption_old_key_file",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "a file with a key",
        .apply = text_at([](draft& v) { return &v.encryption.old_key_file; }),
        .meaning = "file with the former key, to change the key at a start",
        .manual = "The former key. It is read only if the key above does not open the history file."},
       {.key = "allocator.disk_pages_encryption",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = yes_or_no,
        .apply = set_spool_encryption,
        .meaning = "see gcache.encryption, which covers the spool",

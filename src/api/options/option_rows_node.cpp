@@ -89,13 +89,6 @@ verdict set_node_address(draft& to, const std::string& written) {
   return good();
 }
 
-verdict set_base_port(draft& to, const std::string& text) {
-  const auto port = grammar::parse_number(text);
-  if (!port || *port < 1 || *port > 65535) return not_allowed();
-  to.base_port = text;
-  return good();
-}
-
 verdict set_accepted_history(draft& to, const std::string& text) {
   const auto id = text.empty() ? uuid{} : parse_uuid(text);
   if (!id) return not_allowed();
@@ -110,13 +103,6 @@ verdict set_state_file(draft& to, const std::string& text) {
                         text.find('/') == std::string::npos;
   if (!is_plain) return not_allowed();
   to.state_file = text;
-  return good();
-}
-
-verdict set_segment(draft& to, const std::string& text) {
-  const auto read = grammar::parse_number(text);
-  if (!read || *read > 255) return not_allowed();
-  to.replication.segment = static_cast<std::uint8_t>(*read);
   return good();
 }
 
@@ -167,21 +153,16 @@ std::string doubts_about(const std::vector<std::string>& names) {
 section identity_options() {
   std::vector<row> all = {
       {.key = "node.name",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "1 to 255 bytes",
        .apply = [](draft& v, auto& t) { return set_name(v.name, t); },
        .meaning = "this member's name; its certificate must have it. Default: the host name",
        .manual = "The name of this member, which must be unique in the group. The default is the host name."},
       {.key = "group.name",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "1 to 255 bytes",
        .apply = [](draft& v, auto& t) { return set_name(v.group, t); },
        .meaning = "the same at all nodes of a group; others are refused",
        .manual = "The name of the group. Nodes with a different name are refused."},
       {.key = profile_key,
-       .type = option_type::text,
        .fallback = "program",
        .allowed = "program or mariadb",
        .apply = check_profile,
@@ -189,8 +170,6 @@ section identity_options() {
        .manual = "`mariadb` selects the [defaults for MariaDB](#defaults-at-a-mariadb-server). The provider "
                  "sets it by itself."},
       {.key = "gmcast.listen_addr",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = addresses,
        .apply = set_listen,
        .meaning = "address that this node listens on. Default: all IPv4 addresses, with base_port",
@@ -198,32 +177,24 @@ section identity_options() {
                  "`base_port`, and "
                  "also IPv6 if [a configured address needs that](../operating.md#addresses)."},
       {.key = "gmcast.peers",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = addresses,
        .change = change_kind::node,
        .apply = set_peers,
        .meaning = "members that this node connects to first; they tell it of the others",
        .manual = "The members that this node contacts first. They tell it about the others."},
       {.key = "node.address",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "host or host:port",
        .apply = set_node_address,
        .meaning = "address that other members connect to. Default: the host that they see",
        .manual = "The [address](../operating.md#addresses) at which other members should reach this node. "
                  "By default they use the host that they see."},
       {.key = "node.health_addr",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "host:port, or *:port for all addresses",
        .apply = check_health_address,
        .meaning = "at a MariaDB server: address at which it answers health checks over HTTP",
        .manual = "The address at which a MariaDB server answers the [health checks](../load-balancers.md) of "
                  "load balancers. By default it answers none."},
       {.key = "base_host",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "a host name or address",
        .apply = [](draft& v, auto& t) { return set_host(v.base_host, t); },
        .meaning = "this node's host name or address for other members, without a port",
@@ -232,14 +203,14 @@ section identity_options() {
        .type = option_type::integer,
        .fallback = "4567",
        .allowed = "a port, 1 to 65535",
-       .apply = set_base_port,
+       .apply = number_at(1, 65535, [](draft& v) { return &v.base_port; }),
        .meaning = "port for addresses that have none",
        .manual = "The port for addresses that have none."},
       {.key = "gmcast.segment",
        .type = option_type::integer,
        .fallback = "0",
        .allowed = "0 to 255",
-       .apply = set_segment,
+       .apply = number_at(0, 255, [](draft& v) { return &v.replication.segment; }),
        .meaning = "this node's data centre: a message crosses to each other segment once",
        .manual = "This node's [data centre](../data-centres.md). A message crosses to each other segment "
                  "once, and a node prefers donors in its own segment."},
@@ -252,15 +223,12 @@ section identity_options() {
        .meaning = "1 closes all links and the port; 0 opens them again",
        .manual = "1 closes all links and the port. 0 opens them again."},
       {.key = "node.state_dir",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "a folder",
        .apply = text_at([](draft& v) { return &v.state_dir; }),
        .meaning = "folder of the state file and the history file. Required, unless pc.durable=no",
        .manual = "The directory of the state file and the history file. Without it, a node with a vote needs "
                  "`pc.durable=no`, and counts as a new node after a restart."},
       {.key = "node.state_file",
-       .type = option_type::text,
        .fallback = "hauberk.state",
        .allowed = "the name of a file, without a folder, of at most 200 bytes",
        .apply = set_state_file,
@@ -284,8 +252,6 @@ section membership_options() {
                  "data. At a running node, it "
                  "[forces a primary](../operating.md#most-nodes-are-gone-for-good)."},
       {.key = "pc.bootstrap_expect",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "the names of the members, each once, such as db1,db2,db3",
        .apply = set_expected_members,
        .meaning = "a new group begins at the first of these nodes, once all are there and none has a history",
@@ -294,7 +260,6 @@ section membership_options() {
       {.key = "pc.restored",
        .type = option_type::boolean,
        .fallback = "no",
-       .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.is_restored; }),
        .meaning =
            "with pc.bootstrap: the state is a backup, and what the history file has after it is set aside",
@@ -304,7 +269,6 @@ section membership_options() {
       {.key = "pc.overrule",
        .type = option_type::boolean,
        .fallback = "yes",
-       .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.overrules; }),
        .meaning = "with pc.bootstrap: nodes that have newer data give them up, without pc.accept_history",
        .manual =
@@ -312,8 +276,6 @@ section membership_options() {
            "refuse to join, until you start them with `pc.accept_history`. A server that comes from Galera "
            "takes an SST all the same."},
       {.key = "pc.accept_history",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "the UUID that the error names",
        .apply = set_accepted_history,
        .meaning = "a node may give up its data for the unrelated or split-off group that has this history",
@@ -325,7 +287,6 @@ section membership_options() {
       {.key = "pc.recovery",
        .type = option_type::boolean,
        .fallback = "yes",
-       .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.replication.recovers; }),
        .meaning = "after a crash of all nodes the group re-forms by itself",
        .manual =
@@ -333,7 +294,6 @@ section membership_options() {
       {.key = "pc.durable",
        .type = option_type::boolean,
        .fallback = "yes",
-       .allowed = yes_or_no,
        .change = change_kind::group,
        .apply = boolean_at([](draft& v) { return &v.is_durable; }),
        .meaning = "nothing is delivered before it is on the disks of a quorum",
@@ -351,7 +311,6 @@ section membership_options() {
       {.key = "pc.arbitrator",
        .type = option_type::boolean,
        .fallback = "no",
-       .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.arbitrator; }),
        .meaning = "this member has a vote and no database; in a durable group it stores messages",
        .manual = "Makes this member an [arbitrator](../membership.md#arbitrators), which votes but delivers "
@@ -359,7 +318,6 @@ section membership_options() {
       {.key = "pc.wait_prim",
        .type = option_type::boolean,
        .fallback = "yes",
-       .allowed = yes_or_no,
        .apply = boolean_at([](draft& v) { return &v.wait_prim; }),
        .meaning = "joining blocks until this node is in a group with a quorum",
        .manual = "Makes `join` block until this node is in a group with a quorum."},
@@ -373,7 +331,6 @@ section membership_options() {
       {.key = "pc.ignore_sb",
        .type = option_type::boolean,
        .fallback = "no",
-       .allowed = yes_or_no,
        .change = change_kind::node,
        .apply = set_ignore_sb,
        .meaning = "at a MariaDB server: half of a cluster goes on, and commits can be lost",

@@ -25,8 +25,6 @@ verdict check_yes_or_no(draft& /*to*/, const std::string& text) {
 section service_options() {
   std::vector<row> all = {
       {.key = "service.on_difference",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = "report, stop or ignore",
        .apply = check_on_difference,
        .meaning = "what a member of a service does if it differs from others. Default: stop",
@@ -35,8 +33,6 @@ section service_options() {
            "is `stop`: it refuses calls while it differs from most others. With `report` it only reports "
            "that, and with `ignore` it does not compare."},
       {.key = "service.encrypt_snapshots",
-       .type = option_type::text,
-       .fallback = "",
        .allowed = yes_or_no,
        .apply = check_yes_or_no,
        .meaning =

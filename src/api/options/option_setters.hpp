@@ -4,7 +4,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -15,8 +14,6 @@
 namespace hauberk::options {
 
 constexpr std::uint64_t size_max = std::uint64_t{1} << 50U;
-constexpr std::string_view some_time = "a duration of 1ms to 1h, such as PT0.5S or 500ms";
-constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
 
 // The sections of the table, in its order.
 [[nodiscard]] section identity_options();
@@ -39,26 +36,31 @@ inline verdict doubtful(std::string words) {
   return {words.empty() ? verdict::kind::good : verdict::kind::doubtful, std::move(words)};
 }
 
-/// `where(draft)` points to the variable that the option sets.
-template <typename Where>
-setter duration_at(base::duration least, base::duration most, Where where) {
+/// `parse` reads the text, and `where(draft)` points to the variable that the option sets.
+template <typename Parse, typename Value, typename Where>
+setter range_at(Parse parse, Value least, Value most, Where where) {
   return [=](draft& to, const std::string& text) {
-    const auto read = base::options::parse_duration(text);
+    using variable = std::remove_reference_t<decltype(*where(to))>;
+    const auto read = parse(text);
     if (!read || *read < least || *read > most) return not_allowed();
-    *where(to) = *read;
+    *where(to) = static_cast<variable>(*read);  // the range of every row fits its variable
     return good();
   };
 }
 
 template <typename Where>
+setter duration_at(base::duration least, base::duration most, Where where) {
+  return range_at(base::options::parse_duration, least, most, where);
+}
+
+template <typename Where>
 setter size_at(std::uint64_t least, std::uint64_t most, Where where) {
-  return [=](draft& to, const std::string& text) {
-    using variable = std::remove_reference_t<decltype(*where(to))>;
-    const auto read = base::options::parse_size(text);
-    if (!read || *read < least || *read > most) return not_allowed();
-    *where(to) = static_cast<variable>(*read);  // the range of every row fits its variable
-    return good();
-  };
+  return range_at(base::options::parse_size, least, most, where);
+}
+
+template <typename Where>
+setter number_at(std::uint64_t least, std::uint64_t most, Where where) {
+  return range_at(base::options::parse_number, least, most, where);
 }
 
 template <typename Where>

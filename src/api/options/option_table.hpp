@@ -17,7 +17,8 @@ namespace hauberk::options {
 
 /// Values on their way: with what was written, where its meaning depends on other options.
 struct draft : config::values {
-  std::string base_host, base_port = "4567", node_address;
+  std::string base_host, node_address;
+  std::uint16_t base_port = 4567;
   std::optional<bool> wants_tls;
   std::optional<bool> wants_encryption;  ///< gcache.encryption
   bool wants_encrypted_spool = false;    ///< allocator.disk_pages_encryption
@@ -52,11 +53,19 @@ enum class change_kind {
 /// Where a change counts, and from when: for people.
 [[nodiscard]] std::string_view scope_of(change_kind what);
 
+constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
+
+/// What most options of that type allow.
+constexpr std::string_view usual_values(option_type type) {
+  if (type == option_type::duration) return "a duration of 1ms to 1h, such as PT0.5S or 500ms";
+  return type == option_type::boolean ? yes_or_no : "";
+}
+
 struct row {
   std::string_view key;
-  option_type type;           ///< `text` if some values are words, such as `auto`
-  std::string_view fallback;  ///< the default as text; empty = none, or worked out from the other options
-  std::string_view allowed;   ///< completes "allowed: ..."
+  option_type type = option_type::text;  ///< also if only some values are words, such as `auto`
+  std::string_view fallback = {};        ///< the default; empty = none, or worked out from the other options
+  std::string_view allowed = usual_values(type);  ///< completes "allowed: ..."
   change_kind change = change_kind::refused;
   setter apply;
   std::string_view meaning;  ///< a few words for `hauberk options`

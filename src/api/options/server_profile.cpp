@@ -3,24 +3,13 @@
 #include <algorithm>
 #include <array>
 
-#include "api/options/option_setters.hpp"
+#include "api/options/option_table.hpp"
 #include "base/names.hpp"
 
 namespace hauberk::options {
 namespace {
 
 namespace grammar = base::options;
-
-constexpr auto defaults_of_server = std::to_array<std::pair<std::string_view, std::string_view>>({
-    {"group.name", "my_wsrep_cluster"},  // MariaDB's own default
-    // As long as a service may take to start: the others may have to come back first, or give copies.
-    {"pc.wait_prim_timeout", "PT900S"},
-    {"node.state_file", "hauberk.gvwstate.dat"},  // copying scripts leave it where it is
-    {"gcs.fc_policy", "demote"},                  // a slow server delays nobody
-    {"gcs.batch_delay", "PT0.005S"},
-    {"gcache.mem_size", "32M"},     // memory limits were chosen for a history that is a mapped file
-    {"socket.ssl_identity", "ca"},  // as Galera checks certificates; also for a change to TLS while it runs
-});
 
 /// What replaces a value that is too low or too high. Empty: such a value stays refused.
 struct bounds {
@@ -91,10 +80,6 @@ bool has_server_profile(const std::vector<grammar::assignment>& all) {
     if (const auto nested = grammar::parse_provider_options(one)) std::ranges::for_each(*nested, look);
   }
   return is_server;
-}
-
-std::span<const std::pair<std::string_view, std::string_view>> server_defaults() {
-  return defaults_of_server;
 }
 
 std::optional<std::string> nearest_allowed(std::string_view key, const std::string& value) {

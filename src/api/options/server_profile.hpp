@@ -2,9 +2,9 @@
 // within our limits. The provider for MariaDB and the tool both get it from here.
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -29,7 +29,16 @@ inline constexpr base::duration galera_suspect_least = std::chrono::milliseconds
 [[nodiscard]] bool has_server_profile(const std::vector<base::options::assignment>& all);
 
 /// Keys and values that replace the defaults of the table.
-[[nodiscard]] std::span<const std::pair<std::string_view, std::string_view>> server_defaults();
+inline constexpr auto server_defaults = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"group.name", "my_wsrep_cluster"},  // MariaDB's own default
+    // As long as a service may take to start: the others may have to come back first, or give copies.
+    {"pc.wait_prim_timeout", "PT900S"},
+    {"node.state_file", "hauberk.gvwstate.dat"},  // copying scripts leave it where it is
+    {"gcs.fc_policy", "demote"},                  // a slow server delays nobody
+    {"gcs.batch_delay", "PT0.005S"},
+    {"gcache.mem_size", "32M"},     // memory limits were chosen for a history that is a mapped file
+    {"socket.ssl_identity", "ca"},  // as Galera checks certificates; also for a change to TLS while it runs
+});
 
 /// The nearest allowed value, for one that Galera takes, that we do not, and that does no harm.
 [[nodiscard]] std::optional<std::string> nearest_allowed(std::string_view key, const std::string& value);
