@@ -1,10 +1,8 @@
 // The calls on a group that return at once, and give a result to a function of the program, or ask it for
 // one.
-#include <memory>
 #include <utility>
 
 #include "capi/calls.hpp"
-#include "capi/patience.hpp"
 #include "hauberk/hauberk.h"
 
 using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
@@ -12,15 +10,13 @@ using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the cal
 int hauberk_broadcast_async(hauberk_group* group, const void* payload, size_t size,
                             void (*ended)(void*, const hauberk_outcome*), void* context, uint64_t* ticket,
                             hauberk_error* error) {
-  return guarded(error, [&] {
-    if (ticket != nullptr) *ticket = 0;
-    const auto here = ledger::here().find(group);
+  return on_group(group, ticket, error, [&](stay& here) {
     expect_function(ended, "ended");
-    const auto tell = [host = here->host(), ended, context](const hauberk::outcome& end) {
+    const auto tell = [host = here.host(), ended, context](const hauberk::outcome& end) {
       const hauberk_outcome told{end.ticket, end.position, static_cast<int32_t>(end.result), end.cookie};
       host->run([&] { ended(context, &told); });
     };
-    return report(error, (*here)->broadcast(bytes(payload, size), tell), ticket);
+    return here->broadcast(bytes(payload, size), tell);
   });
 }
 
@@ -59,13 +55,7 @@ int hauberk_open_stream_async(hauberk_group* group, const char* member, const ch
     const auto tell = [host = here.host(), then, context](hauberk::result<hauberk::stream> made) {
       hauberk_error why{};
       hauberk_stream* handle = nullptr;
-      guarded(&why, [&] {
-        if (!made) return report(&why, made.error());
-        const auto held = std::make_shared<held_stream>(std::move(*made));
-        held->is_used = true;
-        handle = ledger::here().open(held);
-        return report(&why, HAUBERK_OK, {});
-      });
+      guarded(&why, [&] { handle = ledger::here().open(must(std::move(made))); });
       host->run([&] { then(context, handle, &why); });
     };
     here->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout), tell);

@@ -1,5 +1,7 @@
 // The calls on a group: each checks what C cannot, finds the group, and asks the C++ face.
+#include <algorithm>
 #include <cstdlib>
+#include <cstring>
 #include <functional>
 #include <mutex>
 #include <optional>
@@ -10,7 +12,6 @@
 #include "capi/barrier.hpp"
 #include "capi/calls.hpp"
 #include "capi/ledger.hpp"
-#include "capi/patience.hpp"
 #include "hauberk/hauberk.h"
 
 namespace hauberk::capi {
@@ -160,45 +161,31 @@ int hauberk_close(hauberk_group* group) {
 
 int hauberk_broadcast(hauberk_group* group, const void* payload, size_t size, uint64_t* ticket,
                       hauberk_error* error) {
-  return guarded(error, [&] {
-    if (ticket != nullptr) *ticket = 0;
-    const auto here = ledger::here().find(group);
-    return report(error, (*here)->broadcast(bytes(payload, size)), ticket);
-  });
+  return on_group(group, ticket, error, [&](stay& here) { return here->broadcast(bytes(payload, size)); });
 }
 
 int hauberk_broadcast_all(hauberk_group* group, const hauberk_bytes* payloads, size_t count,
                           uint64_t* first_ticket, hauberk_error* error) {
-  return guarded(error, [&] {
-    if (first_ticket != nullptr) *first_ticket = 0;
-    const auto here = ledger::here().find(group);
-    return report(error, (*here)->broadcast(list_of(payloads, count, "payloads")), first_ticket);
-  });
+  return on_group(group, first_ticket, error,
+                  [&](stay& here) { return here->broadcast(list_of(payloads, count, "payloads")); });
 }
 
 int hauberk_broadcast_gathered(hauberk_group* group, const hauberk_bytes* parts, size_t count,
                                uint64_t cookie, uint64_t* ticket, hauberk_error* error) {
-  return guarded(error, [&] {
-    if (ticket != nullptr) *ticket = 0;
-    const auto here = ledger::here().find(group);
-    return report(error, (*here)->broadcast_gathered(list_of(parts, count, "parts"), cookie), ticket);
+  return on_group(group, ticket, error, [&](stay& here) {
+    return here->broadcast_gathered(list_of(parts, count, "parts"), cookie);
   });
 }
 
 int hauberk_broadcast_urgent(hauberk_group* group, const void* payload, size_t size, uint64_t cookie,
                              uint64_t* ticket, hauberk_error* error) {
-  return guarded(error, [&] {
-    if (ticket != nullptr) *ticket = 0;
-    const auto here = ledger::here().find(group);
-    return report(error, (*here)->broadcast_urgent(bytes(payload, size), cookie), ticket);
-  });
+  return on_group(group, ticket, error,
+                  [&](stay& here) { return here->broadcast_urgent(bytes(payload, size), cookie); });
 }
 
 int hauberk_broadcast_from(hauberk_group* group, int64_t (*read)(void* context, void* into, size_t size),
                            void* context, int64_t timeout, uint64_t* position, hauberk_error* error) {
-  return guarded(error, [&] {
-    if (position != nullptr) *position = 0;
-    const auto here = ledger::here().find(group);
+  return on_group(group, position, error, [&](stay& here) {
     if (read == nullptr) throw misuse{"`read` is NULL: it has to bring the payload"};
     const auto source = [&](std::span<std::byte> into) -> hauberk::result<std::size_t> {
       const within_function here_now;
@@ -206,7 +193,7 @@ int hauberk_broadcast_from(hauberk_group* group, int64_t (*read)(void* context, 
       if (got < 0) return hauberk::error(hauberk::errc::interrupted, "the source has given up");
       return static_cast<std::size_t>(got);
     };
-    return report(error, (*here)->broadcast_from(source, patience(timeout)), position);
+    return here->broadcast_from(source, patience(timeout));
   });
 }
 
@@ -373,6 +360,30 @@ int hauberk_get_links(hauberk_group* group, const hauberk_links** links, hauberk
   return guarded(error, [&] {
     const hauberk_links*& to = place(links, "links");
     lend<told_links>(to, (*ledger::here().find(group))->links());
+  });
+}
+
+// The struct has whatever size the caller was built with.
+int hauberk_get_metrics(hauberk_group* group, hauberk_metrics* metrics, hauberk_error* error) {
+  return guarded(error, [&] {
+    constexpr std::size_t least = sizeof(std::size_t), most = 65536;
+    const std::size_t size = metrics == nullptr ? 0 : metrics->struct_size;
+    if (size < least || size > most)
+      throw misuse{metrics == nullptr ? "metrics is NULL: say where to write it"
+                                      : "struct_size of hauberk_metrics is " + std::to_string(size) +
+                                            ": set it to sizeof(hauberk_metrics)"};
+    std::memset(reinterpret_cast<char*>(metrics) + least, 0, size - least);
+    hauberk_metrics now{};
+    hauberk::fill_c_struct((*ledger::here().find(group))->metrics(), now);
+    now.struct_size = size;
+    std::memcpy(metrics, &now, std::min(size, sizeof now));
+  });
+}
+
+int hauberk_get_metric(hauberk_group* group, const char* name, double* value, hauberk_error* error) {
+  return guarded(error, [&] {
+    double& to = place(value, "value");
+    return report(error, (*ledger::here().find(group))->metric(text(name, "name")), &to);
   });
 }
 

@@ -1,7 +1,9 @@
 // What the files with the calls have in common.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
@@ -18,6 +20,12 @@ inline std::span<const std::byte> bytes(const void* data, std::size_t size) {
   return {static_cast<const std::byte*>(data), size};
 }
 
+/// Milliseconds; a negative number is HAUBERK_FOREVER. At most a year, so that no clock overflows.
+inline std::chrono::milliseconds patience(std::int64_t timeout) {
+  constexpr std::chrono::milliseconds year = std::chrono::hours(24 * 365);
+  return timeout < 0 || timeout > year.count() ? year : std::chrono::milliseconds(timeout);
+}
+
 inline config config_of(const char* options) { return must(config::parse(text(options, "options"))); }
 
 /// A function that the caller has to give.
@@ -30,6 +38,13 @@ void expect_function(Function* given, const char* name) {
 template <typename Ask>
 int on_group(const hauberk_group* group, hauberk_error* error, Ask ask) noexcept {
   return guarded(error, [&] { return report(error, ask(*ledger::here().find(group))); });
+}
+
+/// The same for one that also gives a number at `to`, if the caller wants it. That is 0 after an error.
+template <typename Ask>
+int on_group(const hauberk_group* group, std::uint64_t* to, hauberk_error* error, Ask ask) noexcept {
+  if (to != nullptr) *to = 0;
+  return guarded(error, [&] { return report(error, ask(*ledger::here().find(group)), to); });
 }
 
 /// A result that the caller has to free.

@@ -15,7 +15,6 @@
 
 #include "capi/barrier.hpp"
 #include "capi/ledger.hpp"
-#include "capi/texts.hpp"
 #include "capi/told_event.hpp"
 #include "capi/told_view.hpp"
 
@@ -66,7 +65,7 @@ result<recovered_position> hooks::take_state(stream& from, recovered_position at
   hauberk_position reached{history.c_str(), at.position};
   hauberk_error why{};
   const std::string peer = from.peer();
-  hauberk_stream* const handle = ledger::here().open(std::make_shared<held_stream>(std::move(from)));
+  hauberk_stream* const handle = ledger::here().open(std::move(from));
   const int code = functions_.take_state(functions_.context, handle, &reached, &why);
   try {
     (void)ledger::here().take(handle);
@@ -108,7 +107,7 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
     };
   if (has.admit != nullptr)
     made.admit = [from](const peer& who) -> std::optional<std::string> {
-      const texts names(who.names);
+      const texts names = texts_of(who.names);
       const hauberk_peer told{
           who.name.c_str(), who.address.c_str(), who.subject.c_str(),     who.issuer.c_str(), names.data(),
           names.size(),     who.serial.c_str(),  who.fingerprint.c_str(), who.expires,        who.is_called};
@@ -202,7 +201,7 @@ std::function<result<void>()> hooks::force() {
 }
 
 std::vector<donor_request> hooks::choose_donors(const std::vector<std::string>& members) {
-  const texts names(members);
+  const texts names = texts_of(members);
   std::vector<hauberk_donor_request> asked(8 * (members.size() + 1));
   std::size_t count = 0;
   run([&] {

@@ -52,7 +52,8 @@ std::shared_ptr<stay> ledger::take(const hauberk_group* handle) {
   return one;
 }
 
-hauberk_stream* ledger::open(std::shared_ptr<held_stream> one) {
+hauberk_stream* ledger::open(stream bytes) {
+  auto one = std::make_shared<held_stream>(std::move(bytes));
   const std::lock_guard hold(mutex_);
   const std::uintptr_t number = next_ + stream_mark;
   streams_.emplace(number, std::move(one));

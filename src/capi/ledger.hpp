@@ -3,20 +3,30 @@
 // is gone.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
-#include "capi/held_stream.hpp"
 #include "capi/stay.hpp"
 #include "hauberk/hauberk.h"
 #include "hauberk/service.h"
+#include "hauberk/stream.hpp"
 
 namespace hauberk::capi {
 
 struct held_service;
+
+/// A stream that a program in C holds. Each call at work on it shares it; the last one to end destroys it.
+struct held_stream {
+  explicit held_stream(stream one) : bytes(std::move(one)) {}
+
+  stream bytes;
+  std::atomic<bool> is_used{false};  // a call was made on it: see `refuse_unused`
+};
 
 /// One a process.
 class ledger {
@@ -31,7 +41,7 @@ class ledger {
   std::shared_ptr<stay> take(const hauberk_group* handle);
 
   // The same for streams.
-  hauberk_stream* open(std::shared_ptr<held_stream> one);
+  hauberk_stream* open(stream bytes);
   std::shared_ptr<held_stream> find(const hauberk_stream* handle);
   std::shared_ptr<held_stream> take(const hauberk_stream* handle);
   /// Closes it if the program made no call on it.

@@ -10,10 +10,9 @@
 using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
 
 int hauberk_get_option(const char* options, const char* key, const char** value, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(value, "value");
+  return lend_text(value, "value", error, [&] {
     const hauberk::config parsed = config_of(options);
-    lend(to, must(parsed.get(text(key, "key"))));
+    return must(parsed.get(text(key, "key")));
   });
 }
 
@@ -23,12 +22,11 @@ int hauberk_load_options(const char* file, const char** options, hauberk_error* 
 }
 
 int hauberk_get_notes(const char* options, const char** notes, hauberk_error* error) {
-  return guarded(error, [&] {
-    const char*& to = place(notes, "notes");
+  return lend_text(notes, "notes", error, [&] {
     const hauberk::config parsed = config_of(options);
     std::string lines;
     for (const std::string& one : parsed.notes()) lines += one + '\n';
-    lend(to, std::move(lines));
+    return lines;
   });
 }
 
@@ -54,7 +52,6 @@ const hauberk_option_info* hauberk_known_option(size_t index) {
   guarded(nullptr, [&] {
     static const list& known = *new list;  // never destroyed: calls may come while the process ends
     if (index < known.all.size()) found = &known.all[index];
-    return HAUBERK_OK;
   });
   return found;
 }

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "capi/calls.hpp"
-#include "capi/patience.hpp"
 #include "capi/state_in_c.hpp"
 #include "capi/told_view.hpp"
 #include "hauberk/service.h"
@@ -212,11 +211,10 @@ int64_t hauberk_service_get_time(void) { return hauberk::service::time().time_si
 int hauberk_service_back_up(hauberk_service* service, const char* path, int64_t timeout, uint64_t* position,
                             hauberk_error* error) {
   if (position != nullptr) *position = 0;
-  return on_service(service, error, [&](hauberk::service& here) -> hauberk::result<void> {
-    const auto at = here.back_up(std::string(text(path, "path")), patience(timeout));
-    if (!at) return at.error();
-    if (position != nullptr) *position = at->position;
-    return {};
+  return guarded(error, [&] {
+    const auto here = ledger::here().find(service);
+    const auto at = must(here->member->back_up(std::string(text(path, "path")), patience(timeout)));
+    if (position != nullptr) *position = at.position;
   });
 }
 

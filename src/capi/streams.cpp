@@ -1,12 +1,10 @@
 // The calls on a stream.
 
-#include <memory>
 #include <string>
 
 #include "capi/barrier.hpp"
 #include "capi/calls.hpp"
 #include "capi/ledger.hpp"
-#include "capi/patience.hpp"
 #include "hauberk/hauberk.h"
 
 using namespace hauberk::capi;  // the calls are its face
@@ -16,10 +14,8 @@ int hauberk_open_stream(hauberk_group* group, const char* member, const char* pu
   return guarded(error, [&] {
     hauberk_stream*& to = place(stream, "stream");
     const auto here = ledger::here().find(group);
-    const auto held = std::make_shared<held_stream>(
+    to = ledger::here().open(
         must((*here)->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout))));
-    held->is_used = true;
-    to = ledger::here().open(held);
   });
 }
 

@@ -85,7 +85,7 @@ void told_event::tell_guest(int kind, stream& one) {
   purpose_ = one.purpose();
   face_.kind = kind;
   guest_ = {nullptr, peer_.c_str(), purpose_.c_str(), {history_.c_str(), 0}, {"", 0}};
-  guest_.stream = ledger::here().open(std::make_shared<held_stream>(std::move(one)));
+  guest_.stream = ledger::here().open(std::move(one));
   face_.guest = &guest_;
 }
 

@@ -15,13 +15,20 @@ std::vector<const Struct*> pointers_to(const std::vector<Struct>& all) {
 
 }  // namespace
 
+texts texts_of(const std::vector<std::string>& from) {
+  texts made;
+  made.reserve(from.size());
+  for (const std::string& one : from) made.push_back(one.c_str());
+  return made;
+}
+
 told_view::told_view(view from)
     : from_(std::move(from)),
-      joined_(from_.joined),
-      left_(from_.left),
-      lost_(from_.lost),
-      evicted_(from_.evicted),
-      banned_(from_.banned),
+      joined_(texts_of(from_.joined)),
+      left_(texts_of(from_.left)),
+      lost_(texts_of(from_.lost)),
+      evicted_(texts_of(from_.evicted)),
+      banned_(texts_of(from_.banned)),
       history_(to_string(from_.history)) {
   const std::size_t count = from_.members.size();
   certificate_names_.reserve(count);  // all three: what is pointed to stays where it is
@@ -29,7 +36,7 @@ told_view::told_view(view from)
   members_.reserve(count);
   for (const member& one : from_.members) {
     const certificate& shown = one.certificate;
-    const texts& names = certificate_names_.emplace_back(shown.names);
+    const texts& names = certificate_names_.emplace_back(texts_of(shown.names));
     certificates_.push_back(
         {shown.subject.c_str(), names.data(), names.size(), shown.fingerprint.c_str(), shown.not_after});
     members_.push_back({one.name.c_str(),

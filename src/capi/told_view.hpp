@@ -1,13 +1,17 @@
 // A view and a link matrix as C reads them. The structs point into the C++ ones beside them.
 #pragma once
 
+#include <string>
 #include <vector>
 
-#include "capi/texts.hpp"
 #include "hauberk/events.hpp"
 #include "hauberk/hauberk.h"
 
 namespace hauberk::capi {
+
+/// A list of strings as C reads it. It points into `from`, which must outlive it.
+using texts = std::vector<const char*>;
+[[nodiscard]] texts texts_of(const std::vector<std::string>& from);
 
 class told_view {
  public:
