@@ -69,12 +69,7 @@ void async_reads::serve(std::deque<wanted>& batch) {
   const auto look_all = [&] {
     for (wanted& one : batch) one.end = call_look(one.look);
   };
-  result<void> done;
-  try {
-    done = read_(look_all, batch.front().deadline);
-  } catch (...) {
-    done = error(errc::internal, exception_text());
-  }
+  const result<void> done = catching([&] { return read_(look_all, batch.front().deadline); });
   do {
     answer(batch.front(), done ? batch.front().end : done);
     batch.pop_front();

@@ -15,8 +15,8 @@ inline std::string lower_value(const config& options, std::string_view key) {
 }
 
 inline bool is_on(const config& options, std::string_view key) {
-  const std::string text = lower_value(options, key);
-  return !text.empty() && text != "no" && text != "false" && text != "off" && text != "0";
+  const std::string text = *options.get(key);
+  return !text.empty() && base::options::parse_boolean(text) != false;
 }
 
 inline std::uint64_t bytes_of(const config& options, std::string_view key) {

@@ -70,12 +70,7 @@ runner::runner(const config& options, state_machine& state, host hooks)
 
 void runner::run(const std::function<void()>& has_joined) {
   const std::stop_callback with_the_host(around.hooks().stop, [this] { stop_.request_stop(); });
-  result<void> end;
-  try {
-    end = live(has_joined);
-  } catch (...) {
-    end = error(errc::internal, exception_text());
-  }
+  const result<void> end = catching([&] { return live(has_joined); });
   const bool has_started = stay_ != 0;
   if (!end && has_started) around.log(log_level::error, "the service ends: " + end.error().text);
   stop_.request_stop();
@@ -100,13 +95,8 @@ void runner::run(const std::function<void()>& has_joined) {
 
 result<void> runner::load() {
   result<void> loaded;
-  const result<void> prepared = group::prepare(options_, own_hooks(), [&] {
-    try {
-      loaded = snapshots_.load(options_);
-    } catch (...) {
-      loaded = error(errc::internal, exception_text());
-    }
-  });
+  const auto work = [&] { loaded = catching([this] { return snapshots_.load(options_); }); };
+  const result<void> prepared = group::prepare(options_, own_hooks(), work);
   return prepared ? loaded : prepared;
 }
 
@@ -382,14 +372,8 @@ void runner::answer_all() {
 }
 
 void runner::reply_to(std::vector<submissions::reply>& due) const {
-  for (submissions::reply& one : due) {
-    try {
-      one.to(std::move(one.with));
-    } catch (...) {
-      around.log(log_level::error,
-                 "the function for the answer to a command has thrown: " + exception_text());
-    }
-  }
+  for (submissions::reply& one : due)
+    around.call([&] { one.to(std::move(one.with)); }, "the function for the answer to a command");
   due.clear();
 }
 

@@ -1,11 +1,13 @@
 // What other threads ask of the service's thread, and how they wait for it.
 #include <algorithm>
 #include <filesystem>
+#include <string>
+#include <string_view>
 #include <utility>
 
+#include "base/prometheus.hpp"
 #include "machine/moment.hpp"
 #include "machine/runner.hpp"
-#include "machine/service_metrics.hpp"
 
 namespace hauberk::machine {
 
@@ -14,6 +16,26 @@ using namespace std::chrono_literals;
 namespace {
 
 error without_quorum() { return {errc::not_primary, "this member has no quorum, or is joining its group"}; }
+
+/// Adds the metrics of a service to `page`, which is the group's text for Prometheus. They get its labels.
+void add_metrics(std::string& page, const snapshots::account& written, const colleagues& others) {
+  const std::size_t begin = page.find('{', page.find("\nhauberk_primary{"));
+  if (begin == std::string::npos) return;
+  const std::string labels =
+      ',' + page.substr(begin + 1, page.rfind('}', page.find('\n', begin)) - begin - 1);
+  const auto add = [&](std::string_view name, std::string_view help, auto value) {
+    page += base::prometheus::heading(name, help) + base::prometheus::sample(name, labels, value);
+  };
+  if (written.at) {
+    add("hauberk_service_snapshot_age_seconds", "The age of the newest snapshot or backup.",
+        (std::chrono::system_clock::now() - *written.at) / std::chrono::seconds(1));
+    add("hauberk_service_snapshot_bytes", "The size of the newest snapshot or backup.", written.bytes);
+  }
+  add("hauberk_service_snapshot_failures_total", "Snapshots and backups that failed.", written.failures);
+  add("hauberk_service_members_differing", "Members whose results or state differ from this one's.",
+      others.differing());
+  add("hauberk_service_outvoted", "1 if this member differs from most others.", others.is_outvoted() ? 1 : 0);
+}
 
 }  // namespace
 

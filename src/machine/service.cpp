@@ -70,11 +70,7 @@ class service::impl : public runner {
       return error(errc::closed, "this handle was moved from, or belongs to the parent of this process");
     if (blocks && one->around.is_inside())
       return error(errc::refused, "a function that the service calls may not wait for that service");
-    try {
-      return call(*one);
-    } catch (...) {
-      return error(errc::internal, machine::exception_text());
-    }
+    return machine::catching([&] { return call(*one); });
   }
 
   [[nodiscard]] bool is_here() const { return born_ == process_generation(); }
@@ -186,15 +182,13 @@ service::~service() {
 }
 
 result<service> service::launch(const config& options, state_machine& state, host hooks) {
-  try {
+  return machine::catching([&]() -> result<service> {
     const auto checked = service_options(options, hooks);
     if (!checked) return checked.error();
     const auto inside = std::make_shared<impl>(*checked, state, std::move(hooks));
     impl::launch(inside);
     return service(inside);
-  } catch (...) {
-    return error(errc::internal, machine::exception_text());
-  }
+  });
 }
 
 result<service> service::start(const config& options, state_machine& state, host hooks) {

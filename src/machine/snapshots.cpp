@@ -346,7 +346,7 @@ void snapshots::give_copy(state_request asked) {
   giving_ = {};
   giving_ = around_.start_thread([this, to = std::make_shared<stream>(std::move(asked.to)),
                                   file = written->get_future().share()] {
-    const auto sent = send(*to, file);
+    const auto sent = catching([&] { return send(*to, file); });
     if (sent) return;
     to->close(sent.error().text);
     around_.log(log_level::warning, "gave no copy of the state to " + to->peer() + ": " + sent.error().text);
@@ -356,30 +356,26 @@ void snapshots::give_copy(state_request asked) {
 
 result<void> snapshots::send(stream& to, const std::shared_future<written_file>& written) const {
   const auto put = [&to](std::span<const char> bytes) { return to.write(std::as_bytes(bytes)); };
-  try {
-    do {
-      if (auto done = put({&still_writing, 1}); !done) return done;
-    } while (written.wait_for(1s) != std::future_status::ready);
-    const written_file& made = written.get();
-    if (!made && !has_saved_) {
-      const result<void> told = put(never_saved + first_state_);
-      return told ? to.finish() : told;
-    }
-    if (!made) return error(errc::internal, "the donor cannot write a snapshot: " + made.error().text);
-    const auto& file = *made;
-    result<void> done = put({&file_follows, 1});
-    std::vector<char> piece(piece_bytes);
-    const clock::time_point began = clock::now();
-    for (std::uint64_t offset = 0; done && offset < file->size(); offset += piece_bytes)
-      done = put(file->read(offset, piece));
-    if (done) done = to.finish();
-    if (done)
-      around_.log(log_level::info, "has given a copy of its state to " + to.peer() + ": " +
-                                       base::progress_text(file->size(), clock::now() - began));
-    return done;
-  } catch (...) {
-    return error(errc::internal, exception_text());
+  do {
+    if (auto done = put({&still_writing, 1}); !done) return done;
+  } while (written.wait_for(1s) != std::future_status::ready);
+  const written_file& made = written.get();
+  if (!made && !has_saved_) {
+    const result<void> told = put(never_saved + first_state_);
+    return told ? to.finish() : told;
   }
+  if (!made) return error(errc::internal, "the donor cannot write a snapshot: " + made.error().text);
+  const auto& file = *made;
+  result<void> done = put({&file_follows, 1});
+  std::vector<char> piece(piece_bytes);
+  const clock::time_point began = clock::now();
+  for (std::uint64_t offset = 0; done && offset < file->size(); offset += piece_bytes)
+    done = put(file->read(offset, piece));
+  if (done) done = to.finish();
+  if (done)
+    around_.log(log_level::info, "has given a copy of its state to " + to.peer() + ": " +
+                                     base::progress_text(file->size(), clock::now() - began));
+  return done;
 }
 
 void snapshots::note_applied(std::size_t bytes, clock::duration took) {

@@ -63,14 +63,6 @@ void surroundings::write(const log_line& line) const {
     print_line(line.level, std::string(line.text));
 }
 
-void surroundings::call(const std::function<void()>& hook, const char* name) const {
-  try {
-    if (hook) hook();
-  } catch (...) {
-    log(log_level::error, name + (" has thrown: " + exception_text()));
-  }
-}
-
 std::jthread surroundings::start_thread(std::function<void()> work) const {
   sigset_t blocked, before;
   sigfillset(&blocked);
@@ -80,9 +72,9 @@ std::jthread surroundings::start_thread(std::function<void()> work) const {
   const std::unique_ptr<sigset_t, decltype(unblock)> at_the_end(&before, unblock);
   return std::jthread([this, work = std::move(work)] {
     const inside from_now_on(*this);
-    call(hooks_.thread_begins, "host::thread_begins");
+    if (hooks_.thread_begins) call(hooks_.thread_begins, "host::thread_begins");
     work();
-    call(hooks_.thread_ends, "host::thread_ends");
+    if (hooks_.thread_ends) call(hooks_.thread_ends, "host::thread_ends");
   });
 }
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <thread>
 
+#include "hauberk/error.hpp"
 #include "hauberk/host.hpp"
 #include "hauberk/log.hpp"
 
@@ -13,6 +14,16 @@ namespace hauberk::machine {
 
 /// The text of the exception that is being handled.
 std::string exception_text();
+
+/// Runs `call`, which returns a `result`. What it throws becomes an error.
+template <typename Call>
+auto catching(Call call) -> decltype(call()) {
+  try {
+    return call();
+  } catch (...) {
+    return error(errc::internal, exception_text());
+  }
+}
 
 class surroundings {
  public:
@@ -22,7 +33,14 @@ class surroundings {
   void log(log_level level, const std::string& text) const noexcept;
   void write(const log_line& line) const;
   /// Logs what that function of the program throws.
-  void call(const std::function<void()>& hook, const char* name) const;
+  template <typename Hook>
+  void call(const Hook& hook, const char* name) const {
+    try {
+      hook();
+    } catch (...) {
+      log(log_level::error, name + (" has thrown: " + exception_text()));
+    }
+  }
   /// The thread takes no signals, and counts as inside. `work` must not throw.
   [[nodiscard]] std::jthread start_thread(std::function<void()> work) const;
 
