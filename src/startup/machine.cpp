@@ -69,13 +69,13 @@ void machine::handle_dial(std::uint64_t dial, const std::string& address) {
 }
 
 void machine::handle_dial_up(std::uint64_t dial) {
-  if (stage_ == stage::asking) probe_.handle_dial_up(dial);
+  if (stage_ == stage::asking) probe_.handle_dial_end(dial);
 }
 
 void machine::handle_dial_failed(std::uint64_t dial, silence why) {
   if (stage_ != stage::asking) return;
   // Only the peers can stop a node that overrides its files, so it waits for each that may run.
-  if (why == silence::nobody_listens || !overrides_files(of_)) probe_.handle_dial_failed(dial);
+  if (why == silence::nobody_listens || !overrides_files(of_)) probe_.handle_dial_end(dial);
 }
 
 void machine::handle_link(const uuid& process, const std::string& name, base::time_point now) {

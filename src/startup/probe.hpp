@@ -35,17 +35,17 @@ class probe {
         known_(known),
         number_(known.is_empty() ? 0 : known.newest()->number),
         recovered_(recovered),
-        goes_by_data_(goes_by_data) {
-    for (const std::string& address : addresses) unknown_.insert(address);
-  }
+        goes_by_data_(goes_by_data),
+        unknown_(addresses.begin(), addresses.end()) {}
 
   /// It has no address to ask, and takes all its time for those that may dial it.
   void await_callers() { awaits_callers_ = true; }
 
   void handle_dial(std::uint64_t token, const std::string& address) { dials_[token] = address; }
-  void handle_dial_failed(std::uint64_t token) { unknown_.erase(take_dial(token)); }
-  /// The dial led to a process, or to this node itself: what that is in, it says over the link.
-  void handle_dial_up(std::uint64_t token) { unknown_.erase(take_dial(token)); }
+  /// It has failed, or has led to a process or to this node itself: what that is in, it says over the link.
+  void handle_dial_end(std::uint64_t token) {
+    if (const auto dial = dials_.extract(token)) unknown_.erase(dial.mapped());
+  }
   /// A link is up, whoever dialled.
   void handle_link(const uuid& process, const std::string& name, base::time_point now) {
     if (process != self_) linked_.try_emplace(process, found{name, now});
@@ -131,10 +131,6 @@ class probe {
       const found& one = each.second;
       return one.is_joiner ? !one.is_known : now < one.since + politeness;
     });
-  }
-  std::string take_dial(std::uint64_t token) {
-    const auto at = dials_.extract(token);
-    return at ? at.mapped() : std::string();
   }
 
   base::time_point until_;

@@ -25,17 +25,17 @@ TEST(Probe, BootstrapsOnceEverybodyRefused) {
   asking.handle_dial(1, "a:1");
   asking.handle_dial(2, "b:1");
   EXPECT_EQ(asking.decide(asked_at), verdict::wait);
-  asking.handle_dial_failed(1);
-  asking.handle_dial_failed(1);
+  asking.handle_dial_end(1);
+  asking.handle_dial_end(1);
   EXPECT_EQ(asking.decide(asked_at), verdict::wait);
-  asking.handle_dial_failed(2);
+  asking.handle_dial_end(2);
   EXPECT_EQ(asking.decide(asked_at), verdict::bootstrap);
 }
 
 TEST(Probe, JoinsAPeerInAHistory) {
   probe asking(until, {"a:1", "b:1"});
   asking.handle_dial(1, "a:1");
-  asking.handle_dial_up(1);
+  asking.handle_dial_end(1);
   asking.handle_link(peer(1), "a", asked_at);
   EXPECT_EQ(asking.decide(asked_at), verdict::wait);
   EXPECT_TRUE(asking.history().is_nil());
@@ -48,8 +48,8 @@ TEST(Probe, WaitsForWhatAJoinerKnows) {
   probe asking(until, {"a:1", "b:1"}, peer(5));
   asking.handle_dial(1, "a:1");
   asking.handle_dial(2, "b:1");
-  asking.handle_dial_failed(2);
-  asking.handle_dial_up(1);
+  asking.handle_dial_end(2);
+  asking.handle_dial_end(1);
   asking.handle_link(peer(1), "a", asked_at);
   asking.handle_answer(peer(1), uuid{}, asked_at);
   EXPECT_EQ(asking.decide(until - 1ns), verdict::wait);
@@ -59,7 +59,7 @@ TEST(Probe, WaitsForWhatAJoinerKnows) {
 TEST(Probe, ALinkWithItselfIsNobody) {
   probe asking(until, {"a:1"}, peer(5));
   asking.handle_dial(1, "a:1");
-  asking.handle_dial_up(1);
+  asking.handle_dial_end(1);
   asking.handle_link(peer(5), "me", asked_at);
   EXPECT_EQ(asking.decide(asked_at), verdict::bootstrap);
 }
