@@ -1,6 +1,7 @@
 #include "engine/state_file/state_text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <memory>
 #include <utility>
@@ -20,7 +21,7 @@ constexpr std::string_view first_line = "hauberk state, version 4\n";
 constexpr std::string_view title = first_line.substr(0, first_line.size() - 2);
 
 // Names may be any bytes: what is no plain letter is written as %XX.
-std::string escaped(const std::string& name) {
+std::string words_of(const std::string& name) {
   std::string text;
   for (const char c : name) {
     const auto byte = static_cast<unsigned char>(c);
@@ -33,51 +34,38 @@ std::string escaped(const std::string& name) {
   return text;
 }
 
-std::string seat_text(const base::seat_id& seat) {
-  return to_string(seat.process) + " " + std::to_string(seat.number);
+std::string words_of(std::uint64_t number) { return std::to_string(number); }
+std::string words_of(const uuid& id) { return to_string(id); }
+std::string words_of(const base::seat_id& seat) {
+  return words_of(seat.process) + " " + words_of(seat.number);
+}
+std::string words_of(const recovered_position& at) {
+  return words_of(at.history) + " " + words_of(at.position);
 }
 
 class writer {
  public:
   std::string text{first_line};
 
-  void line(std::string_view key, const std::string& value) {
-    text.append(key).append("=").append(value).append("\n");
-  }
-  void line(std::string_view key, std::uint64_t value) { line(key, std::to_string(value)); }
-  void line(std::string_view key, const recovered_position& value) {
-    line(key, to_string(value.history) + " " + std::to_string(value.position));
+  template <typename... Values>
+  void line(const std::string& key, const Values&... values) {
+    text += key + "=" + base::join(std::array{words_of(values)...}, " ") + "\n";
   }
   void view(const std::string& key, const replica::view_ptr& what) {
     if (!what) return;
-    line(key, to_string(what->history) + " " + std::to_string(what->number));
-    line(key + ".root", to_string(what->root));
+    line(key, what->history, what->number);
+    line(key + ".root", what->root);
     for (const auto& fork : what->forks) line(key + ".fork", fork);
-    for (const auto& m : what->members) {
-      line(key + ".member", seat_text(m.seat) + " " + std::to_string(m.weight) + " " +
-                                std::to_string(m.weight_wanted) + " " + (m.catching_up ? "1 " : "0 ") +
-                                (m.arbitrator ? "1 " : "0 ") + escaped(m.name));
-    }
-    policy(key + ".policy", what->policy);
-    for (const auto& b : what->bans)
-      line(key + ".ban", escaped(b.name) + " " + escaped(b.by) + " " + escaped(b.text));
+    for (const auto& m : what->members)
+      line(key + ".member", m.seat, m.weight, m.weight_wanted, m.catching_up, m.arbitrator, m.name);
+    const replica::group_policy& p = what->policy;
+    line(key + ".policy", p.number, p.text);
+    if (!p.prepared.empty()) line(key + ".policy.prepared", p.prepared_in, p.is_trial, p.by, p.prepared);
+    for (const auto& b : what->bans) line(key + ".ban", b.name, b.by, b.text);
     if (!what->keepers.is_on()) return;
-    line("keepers." + key, std::to_string(what->keepers.era) + (what->keepers.is_changing ? " 1" : " 0"));
-    keepers("keepers." + key + ".now", what->keepers.now);
-    keepers("keepers." + key + ".next", what->keepers.next);
-  }
-  void keepers(const std::string& key, const std::vector<replica::keeper>& all) {
-    for (const replica::keeper& one : all)
-      line(key, to_string(one.id) + " " + std::to_string(one.weight) + " " + escaped(one.name));
-  }
-  void anchors(const std::string& key, const std::vector<base::anchor_id>& all) {
-    for (const base::anchor_id& one : all) line(key, escaped(one.fingerprint) + " " + escaped(one.identity));
-  }
-  void policy(const std::string& key, const replica::group_policy& what) {
-    line(key, std::to_string(what.number) + " " + escaped(what.text));
-    if (what.prepared.empty()) return;
-    line(key + ".prepared", std::to_string(what.prepared_in) + (what.is_trial ? " 1 " : " 0 ") +
-                                escaped(what.by) + " " + escaped(what.prepared));
+    line("keepers." + key, what->keepers.era, what->keepers.is_changing);
+    for (const auto& k : what->keepers.now) line("keepers." + key + ".now", k.id, k.weight, k.name);
+    for (const auto& k : what->keepers.next) line("keepers." + key + ".next", k.id, k.weight, k.name);
   }
 };
 
@@ -126,6 +114,31 @@ class fields {
     }
     return into.size() <= most;
   }
+  bool read(replica::ban& into) { return read(into.name) && read(into.by) && read(into.text); }
+  bool read(replica::launch& into) { return read(into.by) && read(into.behind); }
+  bool read(replica::member& into) {
+    return read(into.seat) && read(into.weight) && read(into.weight_wanted) && read(into.catching_up) &&
+           read(into.arbitrator) && read(into.name);
+  }
+  bool read(replica::keeper& into) {
+    return read(into.id) && read(into.weight) && read(into.name, base::limits::name_bytes_max);
+  }
+  bool read(replica::departure& into) {
+    return read(into.upto) && read(into.view_number) && read(into.name, base::limits::name_bytes_max);
+  }
+  bool read(base::anchor_id& into) {
+    constexpr std::size_t digits = 2 * base::limits::sha256_bytes;
+    return read(into.fingerprint, digits) && read(into.identity, digits);
+  }
+  bool read(mesh::admitted_node& into) {
+    return read(into.has_peers) && read(into.secret_digest) && read(into.key_digest) && read(into.host) &&
+           read(into.name);
+  }
+  /// One more item of a list that has at most `most`.
+  template <typename Item>
+  bool append(std::vector<Item>& to, std::size_t most) {
+    return to.size() < most && read(to.emplace_back());
+  }
   void skip() { rest_ = {}; }
   [[nodiscard]] bool is_done() const { return rest_.empty(); }
 
@@ -140,14 +153,8 @@ bool read_view(std::string_view key, fields& from, std::shared_ptr<replica::view
   }
   if (!into) return false;
   if (key == ".root") return from.read(into->root);
-  if (key == ".fork") {
-    return into->forks.size() < base::limits::forks_max && from.read(into->forks.emplace_back());
-  }
-  if (key == ".ban") {
-    if (into->bans.size() >= base::limits::bans_max) return false;
-    replica::ban& b = into->bans.emplace_back();
-    return from.read(b.name) && from.read(b.by) && from.read(b.text);
-  }
+  if (key == ".fork") return from.append(into->forks, base::limits::forks_max);
+  if (key == ".ban") return from.append(into->bans, base::limits::bans_max);
   if (key == ".policy") {
     return from.read(into->policy.number) && from.read(into->policy.text, base::limits::policy_bytes_max);
   }
@@ -156,46 +163,14 @@ bool read_view(std::string_view key, fields& from, std::shared_ptr<replica::view
     return from.read(p.prepared_in) && from.read(p.is_trial) && from.read(p.by) &&
            from.read(p.prepared, base::limits::policy_bytes_max);
   }
-  if (key != ".member" || into->members.size() >= base::limits::members_max) return false;
-  replica::member& m = into->members.emplace_back();
-  return from.read(m.seat) && from.read(m.weight) && from.read(m.weight_wanted) && from.read(m.catching_up) &&
-         from.read(m.arbitrator) && from.read(m.name);
+  return key == ".member" && from.append(into->members, base::limits::members_max);
 }
 
 bool read_keepers(std::string_view key, fields& from, const std::shared_ptr<replica::view>& into) {
   if (!into) return false;
   if (key.empty()) return from.read(into->keepers.era) && from.read(into->keepers.is_changing);
-  std::vector<replica::keeper>& side = key == ".now" ? into->keepers.now : into->keepers.next;
-  if ((key != ".now" && key != ".next") || side.size() >= base::limits::members_max) return false;
-  replica::keeper& made = side.emplace_back();
-  return from.read(made.id) && from.read(made.weight) && from.read(made.name, base::limits::name_bytes_max);
-}
-
-bool read_anchor(fields& from, std::vector<base::anchor_id>& into) {
-  if (into.size() >= base::limits::anchors_max) return false;
-  base::anchor_id& made = into.emplace_back();
-  constexpr std::size_t digits = 2 * base::limits::sha256_bytes;
-  return from.read(made.fingerprint, digits) && from.read(made.identity, digits);
-}
-
-bool read_departure(fields& from, std::vector<replica::departure>& into) {
-  if (into.size() >= base::limits::departures_max) return false;
-  replica::departure& made = into.emplace_back();
-  return from.read(made.upto) && from.read(made.view_number) &&
-         from.read(made.name, base::limits::name_bytes_max);
-}
-
-bool read_launch(fields& from, std::vector<replica::launch>& into) {
-  if (into.size() >= base::limits::launches_max) return false;
-  replica::launch& made = into.emplace_back();
-  return from.read(made.by) && from.read(made.behind);
-}
-
-bool read_admitted(fields& from, std::vector<mesh::admitted_node>& into) {
-  if (into.size() >= base::limits::roster_max) return false;
-  mesh::admitted_node& node = into.emplace_back();
-  return from.read(node.has_peers) && from.read(node.secret_digest) && from.read(node.key_digest) &&
-         from.read(node.host) && from.read(node.name);
+  if (key == ".now") return from.append(into->keepers.now, base::limits::members_max);
+  return key == ".next" && from.append(into->keepers.next, base::limits::members_max);
 }
 
 struct draft {
@@ -211,16 +186,14 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "name") return from.read(what.name);
   if (key == "group") return from.read(what.group);
   if (key == "configured") return from.read(what.configured, base::limits::policy_bytes_max);
-  if (key == "seat")
-    return known.seats.size() < base::limits::record_seats_max && from.read(known.seats.emplace_back());
+  if (key == "seat") return from.append(known.seats, base::limits::record_seats_max);
   if (key == "epoch") return from.read(known.epoch);
   if (key == "pending_epoch") return from.read(known.pending_epoch);
   if (key == "pending_at") return from.read(known.pending_at);
   if (key == "messages_upto") return from.read(known.messages_upto);
-  if (key == "departure") return read_departure(from, known.departures);
-  if (key == "launch") return read_launch(from, known.line.launches);
-  if (key == "rival")
-    return known.rivals.size() < base::limits::rivals_max && from.read(known.rivals.emplace_back());
+  if (key == "departure") return from.append(known.departures, base::limits::departures_max);
+  if (key == "launch") return from.append(known.line.launches, base::limits::launches_max);
+  if (key == "rival") return from.append(known.rivals, base::limits::rivals_max);
   if (key == "seen") return from.read(known.line.seen);
   if (key == "given_up") return from.read(known.given_up.emplace());
   if (key == "safe_to_bootstrap") return from.read(what.is_safe);
@@ -233,9 +206,9 @@ bool read_field(std::string_view key, fields& from, draft& into) {
   if (key == "applied") return from.read(what.applied);
   if (key == "history_file") return from.read(what.history_file, history_path_bytes_max);
   if (key == "secret") return from.read(what.secret);
-  if (key == "admitted") return read_admitted(from, what.roster);
-  if (key == "anchor") return read_anchor(from, what.anchors);
-  if (key == "dropped_anchor") return read_anchor(from, what.dropped);
+  if (key == "admitted") return from.append(what.roster, base::limits::roster_max);
+  if (key == "anchor") return from.append(what.anchors, base::limits::anchors_max);
+  if (key == "dropped_anchor") return from.append(what.dropped, base::limits::anchors_max);
   if (constexpr std::string_view of = "keepers.decided"; key.starts_with(of))
     return read_keepers(key.substr(of.size()), from, into.decided);
   if (constexpr std::string_view of = "keepers.pending"; key.starts_with(of))
@@ -254,43 +227,39 @@ std::string state_text(const state_slot& from) {
   writer to;
   const auto& known = from.what.known;
   to.line("number", from.number);
-  to.line("name", escaped(from.what.name));
-  to.line("group", escaped(from.what.group));
-  to.line("configured", escaped(from.what.configured));
-  for (const auto& seat : known.seats) to.line("seat", seat_text(seat));
+  to.line("name", from.what.name);
+  to.line("group", from.what.group);
+  to.line("configured", from.what.configured);
+  for (const auto& seat : known.seats) to.line("seat", seat);
   to.line("epoch", known.epoch);
   to.view("decided", known.decided);
   to.view("pending", known.pending);
   to.line("pending_epoch", known.pending_epoch);
   to.line("pending_at", known.pending_at);
   to.line("messages_upto", known.messages_upto);
-  for (const replica::departure& one : known.departures) {
-    to.line("departure", to_string(one.upto.history) + " " + std::to_string(one.upto.position) + " " +
-                             std::to_string(one.view_number) + " " + escaped(one.name));
-  }
-  for (const replica::launch& one : known.line.launches)
-    to.line("launch", to_string(one.by) + " " + std::to_string(one.behind));
+  for (const replica::departure& one : known.departures)
+    to.line("departure", one.upto, one.view_number, one.name);
+  for (const replica::launch& one : known.line.launches) to.line("launch", one.by, one.behind);
   if (known.line.seen != recovered_position{}) to.line("seen", known.line.seen);
   for (const recovered_position& one : known.rivals) to.line("rival", one);
   if (known.given_up) to.line("given_up", *known.given_up);
-  to.line("safe_to_bootstrap", from.what.is_safe ? 1 : 0);
+  to.line("safe_to_bootstrap", from.what.is_safe);
   to.line("left_at", from.what.left_at);
   to.line("last_message", from.what.last_message);
   if (from.what.applied != 0) to.line("applied", from.what.applied);
-  if (from.what.had_restored_option) to.line("restored_option", 1);
-  if (from.what.had_force_option) to.line("force_option", 1);
+  if (from.what.had_restored_option) to.line("restored_option", true);
+  if (from.what.had_force_option) to.line("force_option", true);
   if (from.what.generation != 0) to.line("generation", from.what.generation);
-  if (from.what.keeps_position) to.line("keeps_position", 1);
+  if (from.what.keeps_position) to.line("keeps_position", true);
   if (const std::string& path = from.what.history_file;
       !path.empty() && path.size() <= history_path_bytes_max)
-    to.line("history_file", escaped(path));
-  to.anchors("anchor", from.what.anchors);
-  to.anchors("dropped_anchor", from.what.dropped);
-  if (!from.what.secret.empty()) to.line("secret", escaped(from.what.secret));
+    to.line("history_file", path);
+  for (const auto& one : from.what.anchors) to.line("anchor", one.fingerprint, one.identity);
+  for (const auto& one : from.what.dropped) to.line("dropped_anchor", one.fingerprint, one.identity);
+  if (!from.what.secret.empty()) to.line("secret", from.what.secret);
   for (const mesh::admitted_node& node : from.what.roster) {
     if (to.text.size() > roster_end_bytes) break;
-    to.line("admitted", fmt::format("{:d} {} {} {} {}", node.has_peers, escaped(node.secret_digest),
-                                    escaped(node.key_digest), escaped(node.host), escaped(node.name)));
+    to.line("admitted", node.has_peers, node.secret_digest, node.key_digest, node.host, node.name);
   }
   return to.text + "sha256=" + tls::sha256_hex(to.text) + "\n";
 }
