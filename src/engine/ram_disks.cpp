@@ -13,11 +13,6 @@
 namespace hauberk::engine {
 namespace {
 
-/// Of devices on top of each other. In a container, the path of a loop device's file can lead back to it.
-constexpr int device_layers_max = 8;
-
-std::string ram_disk_in_layers(const std::filesystem::path& device, int layers);
-
 /// Empty, too, for a path that does not exist.
 std::string ram_disk_of_file(const std::filesystem::path& path, int layers) {
   struct statfs volume {};
@@ -25,27 +20,7 @@ std::string ram_disk_of_file(const std::filesystem::path& path, int layers) {
   if (::statfs(path.c_str(), &volume) != 0 || ::stat(path.c_str(), &file) != 0) return {};
   if (volume.f_type == TMPFS_MAGIC) return "tmpfs";
   if (volume.f_type == RAMFS_MAGIC) return "ramfs";
-  return ram_disk_in_layers(fmt::format("/sys/dev/block/{}:{}", major(file.st_dev), minor(file.st_dev)),
-                            layers);
-}
-
-std::string ram_disk_in_layers(const std::filesystem::path& device, int layers) {
-  std::error_code unknown;
-  std::filesystem::path whole = std::filesystem::canonical(device, unknown);
-  if (unknown || layers == 0) return {};
-  if (std::filesystem::exists(whole / "partition", unknown)) whole = whole.parent_path();
-  std::string name = whole.filename();
-  if (name.starts_with("zram") || name.starts_with("ram")) return name;
-  if (std::string image; std::getline(std::ifstream(whole / "loop/backing_file"), image))
-    return ram_disk_of_file(image, layers - 1);
-  // LVM, dm-crypt and RAID. A mirror that also has a real disk keeps its data.
-  std::string found;
-  for (std::filesystem::directory_iterator part(whole / "slaves", unknown), end; part != end;
-       part.increment(unknown)) {
-    found = ram_disk_in_layers(part->path(), layers - 1);
-    if (found.empty()) break;
-  }
-  return found;
+  return ram_disk_behind(fmt::format("/sys/dev/block/{}:{}", major(file.st_dev), minor(file.st_dev)), layers);
 }
 
 /// A file that is not there yet will be on the volume of its folder.
@@ -58,8 +33,23 @@ std::string ram_disk_for(std::filesystem::path path) {
 
 }  // namespace
 
-std::string ram_disk_behind(const std::filesystem::path& device) {
-  return ram_disk_in_layers(device, device_layers_max);
+std::string ram_disk_behind(const std::filesystem::path& device, int layers) {
+  std::error_code unknown;
+  std::filesystem::path whole = std::filesystem::canonical(device, unknown);
+  if (unknown || layers == 0) return {};
+  if (std::filesystem::exists(whole / "partition", unknown)) whole = whole.parent_path();
+  std::string name = whole.filename();
+  if (name.starts_with("zram") || name.starts_with("ram")) return name;
+  if (std::string image; std::getline(std::ifstream(whole / "loop/backing_file"), image))
+    return ram_disk_of_file(image, layers - 1);
+  // LVM, dm-crypt and RAID. A mirror that also has a real disk keeps its data.
+  std::string found;
+  for (std::filesystem::directory_iterator part(whole / "slaves", unknown), end; part != end;
+       part.increment(unknown)) {
+    found = ram_disk_behind(part->path(), layers - 1);
+    if (found.empty()) break;
+  }
+  return found;
 }
 
 std::vector<ram_disk_use> find_ram_disks(const durable_places& places) {

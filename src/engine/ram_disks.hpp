@@ -26,8 +26,12 @@ struct ram_disk_use {
 /// strand.
 [[nodiscard]] std::string obstacle_to_keeping(const durable_places& places);
 
+/// Of devices on top of each other. In a container, the path of a loop device's file can lead back to it.
+inline constexpr int device_layers_max = 8;
+
 /// The RAM disk behind a block device, such as "zram0"; empty if none is known. `device` is its folder in
 /// sysfs.
-[[nodiscard]] std::string ram_disk_behind(const std::filesystem::path& device);
+[[nodiscard]] std::string ram_disk_behind(const std::filesystem::path& device,
+                                          int layers = device_layers_max);
 
 }  // namespace hauberk::engine

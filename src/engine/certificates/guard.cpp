@@ -92,11 +92,13 @@ result<protection> guard::make(const std::string& policy_text, const std::string
   return made;
 }
 
-protection_ptr guard::put(protection_ptr& where, protection&& made) {
+result<protection_ptr> guard::put(protection_ptr& where, result<protection> made) {
+  if (!made) return made.error();
   const std::lock_guard hold(mutex_);
-  made.number = ++newest_;
+  if (made->security) file_anchors_ = made->security->anchors_on_file();
+  made->number = ++newest_;
   changed_.notify_all();
-  return where = std::make_shared<const protection>(std::move(made));
+  return where = std::make_shared<const protection>(std::move(*made));
 }
 
 // In its place, wherever that is by now: what was prepared may have come into force meanwhile, or be dropped.
@@ -112,27 +114,12 @@ std::uint64_t guard::replace(const protection_ptr& before, protection&& made) {
 
 result<protection_ptr> guard::load() {
   const std::lock_guard one_at_a_time(loading_);
-  auto made = make(local());
-  if (!made) return made.error();
-  note_files(*made);
-  return put(faces_.now, std::move(*made));
+  return put(faces_.now, make(local()));
 }
 
 result<protection_ptr> guard::load(const std::string& policy_text) {
   const std::lock_guard one_at_a_time(loading_);
-  auto made = make(policy_text, policy_text);
-  if (!made) return made.error();
-  note_files(*made);
-  return put(faces_.now, std::move(*made));
-}
-
-// For the policy in force, by those of its anchors that are on file: who is no longer trusted here goes at
-// once. With none left all of them stay.
-result<protection> guard::make_narrow(const common_settings& wanted) const {
-  common_settings narrow = wanted;
-  narrow.security.anchors_kept.clear();
-  auto made = make(narrow);
-  return made ? std::move(made) : make(wanted);
+  return put(faces_.now, make(policy_text, policy_text));
 }
 
 // By the policy in force, with the anchors that are on file.
@@ -148,7 +135,12 @@ result<guard::reread> guard::read_again(const protection& before, bool is_asked)
   if (made->policy_text != before.policy_text) {
     found.proposal = is_asked ? made->policy_text : without_dropped(made->policy_text);
     if (found.proposal == before.policy_text) found.proposal.clear();
-    made = make_narrow(*wanted);
+    // By those of the policy's anchors that are on file: who is no longer trusted here goes at once. With
+    // none left all of them stay.
+    common_settings narrow = *wanted;
+    narrow.security.anchors_kept.clear();
+    made = make(narrow);
+    if (!made) made = make(*wanted);
   }
   if (made)
     found.made = std::move(*made);
@@ -239,10 +231,7 @@ result<protection_ptr> guard::prepare(const std::string& policy_text) {
   const std::lock_guard one_at_a_time(loading_);
   if (current()->security && !is_encrypted(policy_text)) return no_way_back();
   if (auto good = check_dropped(policy_text); !good) return good.error();
-  auto made = make(policy_text, current()->policy_text);
-  if (!made) return made.error();
-  note_files(*made);
-  return put(faces_.prepared, std::move(*made));
+  return put(faces_.prepared, make(policy_text, current()->policy_text));
 }
 
 void guard::activate() {

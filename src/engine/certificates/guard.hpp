@@ -174,19 +174,17 @@ class guard {
                                                      const std::string& agreed) const;
   [[nodiscard]] result<protection> make(const common_settings& from) const;
   [[nodiscard]] result<protection> make(const std::string& policy_text, const std::string& agreed) const;
-  [[nodiscard]] result<protection> make_narrow(const common_settings& wanted) const;
   [[nodiscard]] std::vector<base::anchor_id> names_of_anchors() const;
   [[nodiscard]] result<void> check_dropped(const std::string& policy_text) const;
   [[nodiscard]] std::string without_dropped(const std::string& policy_text) const;
   void forget_dropped();
-  void note_files(const protection& made);
   struct reread {
     std::optional<protection> made;  ///< nothing: see `reloaded::obstacle`
     std::string obstacle, proposal;
     std::vector<base::anchor_id> on_file;
   };
   [[nodiscard]] result<reread> read_again(const protection& before, bool is_asked) const;
-  protection_ptr put(protection_ptr& where, protection&& made);
+  result<protection_ptr> put(protection_ptr& where, result<protection> made);
   std::uint64_t replace(const protection_ptr& before, protection&& made);
   [[nodiscard]] std::vector<base::buffer> told() const;
   void follow_lists();

@@ -95,11 +95,6 @@ anchors_t guard::dropped_anchors() const {
   return dropped_anchors_;
 }
 
-void guard::note_files(const protection& made) {
-  const std::lock_guard hold(mutex_);
-  if (made.security) file_anchors_ = made.security->anchors_on_file();
-}
-
 void guard::forget_dropped() {
   const std::lock_guard hold(mutex_);
   dropped_anchors_.clear();
@@ -122,16 +117,13 @@ void guard::drop_anchors(const std::string& before) {
 }
 
 std::string guard::without_dropped(const std::string& policy_text) const {
-  const anchors_t dropped = dropped_anchors();
-  if (dropped.empty()) return policy_text;
-  const anchors_t known = [this] {
-    const std::lock_guard hold(mutex_);
-    return names_of_anchors();
-  }();
+  const std::lock_guard hold(mutex_);
+  if (dropped_anchors_.empty()) return policy_text;
+  const anchors_t known = names_of_anchors();
   std::set<std::string> left;
   for (const std::string& one : anchors_of(policy_text)) {
     const auto* id = find(known, one);
-    if (!has(dropped, id == nullptr ? base::anchor_id{one, {}, {}} : *id)) left.insert(one);
+    if (!has(dropped_anchors_, id == nullptr ? base::anchor_id{one, {}, {}} : *id)) left.insert(one);
   }
   return with_anchor_list(policy_text, left);
 }
@@ -157,16 +149,12 @@ result<void> guard::check_dropped(const std::string& policy_text) const {
 std::string guard::with_file_anchors(bool alone) const {
   const protection_ptr now = current();
   if (!now->security) return now->policy_text;
-  const anchors_t dropped = dropped_anchors();
-  const anchors_t file = [this] {
-    const std::lock_guard hold(mutex_);
-    return file_anchors_;
-  }();
+  const std::lock_guard hold(mutex_);
   std::set<std::string> wanted;
-  for (const base::anchor_id& one : file)
-    if (!has(dropped, one)) wanted.insert(one.fingerprint);
+  for (const base::anchor_id& one : file_anchors_)
+    if (!has(dropped_anchors_, one)) wanted.insert(one.fingerprint);
   for (const base::anchor_id& one : now->security->anchors_in_policy())
-    if (!alone && !has(file, one)) wanted.insert(one.fingerprint);
+    if (!alone && !has(file_anchors_, one)) wanted.insert(one.fingerprint);
   return wanted.empty() ? now->policy_text : with_anchor_list(now->policy_text, wanted);
 }
 

@@ -4,6 +4,8 @@
 
 #include <utility>
 
+#include "base/format.hpp"
+
 namespace hauberk::engine {
 
 file_watch::file_watch(std::vector<std::string> files, std::function<void()> changed,
@@ -44,12 +46,9 @@ std::string state_of(const std::vector<std::string>& files) {
   for (const std::string& file : files) {
     struct stat about {};
     const bool is_there = ::stat(file.c_str(), &about) == 0;
-    for (const auto part :
-         {static_cast<long long>(is_there), static_cast<long long>(about.st_dev),
-          static_cast<long long>(about.st_ino), static_cast<long long>(about.st_size),
-          static_cast<long long>(about.st_mtim.tv_sec), static_cast<long long>(about.st_mtim.tv_nsec),
-          static_cast<long long>(about.st_ctim.tv_sec), static_cast<long long>(about.st_ctim.tv_nsec)})
-      all += std::to_string(part) + ' ';
+    all +=
+        fmt::format("{} {} {} {} {} {} {} {} ", is_there, about.st_dev, about.st_ino, about.st_size,
+                    about.st_mtim.tv_sec, about.st_mtim.tv_nsec, about.st_ctim.tv_sec, about.st_ctim.tv_nsec);
   }
   return all;
 }

@@ -18,7 +18,7 @@ namespace hauberk::engine {
 
 class file_watch {
  public:
-  /// `changed` is called on the watch's thread, and must not destroy it. `seen` is what `look_at` said when
+  /// `changed` is called on the watch's thread, and must not destroy it. `seen` is what `state_of` said when
   /// the files were loaded last; empty: that they are as they are now.
   file_watch(std::vector<std::string> files, std::function<void()> changed,
              std::chrono::milliseconds period = std::chrono::seconds(1), const net::thread_source& from = {},
