@@ -1,14 +1,47 @@
 #include "api/callbacks.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cstdio>
+#include <ctime>
 #include <exception>
 #include <thread>
 
-#include "api/host_hooks.hpp"
+#include "base/format.hpp"
 #include "engine/engine.hpp"
 #include "net/signals.hpp"
 
 namespace hauberk {
+namespace {
+
+// One line a message, written at once: several nodes may share the terminal.
+void to_stderr(const log_line& line) {
+  static constexpr std::array<const char*, 3> names{"error", "warning", "info"};
+  if (line.level == log_level::debug) return;
+  std::timespec now{};
+  std::timespec_get(&now, TIME_UTC);
+  std::tm local{};
+  localtime_r(&now.tv_sec, &local);
+  const std::string stamp = base::utc_text(now.tv_sec + local.tm_gmtoff, "%Y-%m-%d %H:%M:%S");  // local time
+  std::fprintf(stderr, "%s.%03ld hauberk %s: %.*s\n", stamp.c_str(), now.tv_nsec / 1000000,
+               names[static_cast<std::size_t>(line.level)], static_cast<int>(line.text.size()),
+               line.text.data());
+}
+
+}  // namespace
+
+// A host's log function that throws must not end our threads.
+base::logger::sink log_of(host& hooks) {
+  base::logger::sink words = to_stderr;
+  if (hooks.log) words = [log = std::move(hooks.log)](const log_line& line) { log(line.level, line.text); };
+  if (hooks.write) words = std::move(hooks.write);
+  return [words = std::move(words)](const log_line& line) {
+    try {
+      words(line);
+    } catch (...) {  // NOLINT(bugprone-empty-catch): there is nobody to tell
+    }
+  };
+}
 
 std::string thrown_by(const char* function) {
   if (!std::current_exception()) throw;
@@ -29,6 +62,19 @@ error would_deadlock(const char* call) {
                              ": that would deadlock. Call it from a thread of the program"};
 }
 
+template <typename Answer, typename... Arguments>
+void callbacks::guard_question(const char* name, std::function<Answer(Arguments...)>& question) {
+  if (!question) return;
+  question = [self = shared_from_this(), name, ask = std::move(question)](Arguments... with) -> Answer {
+    try {
+      if (!self->is_silent_) return ask(with...);
+    } catch (...) {
+      self->write({log_level::error, thrown_by(name), {}});
+    }
+    return {};
+  };
+}
+
 std::shared_ptr<callbacks> callbacks::adopt(host& hooks) {
   auto self = std::make_shared<callbacks>(log_of(hooks));
   hooks.log = nullptr;
@@ -38,29 +84,14 @@ std::shared_ptr<callbacks> callbacks::adopt(host& hooks) {
       const net::needed_thread may_hold_locks;
       return self->is_silent_ ? "this node is ending" : admit(who);
     };
+  self->guard_question("host::passphrase", hooks.passphrase);
   if (hooks.passphrase)
-    hooks.passphrase = [self, ask = std::move(hooks.passphrase)](std::string_view key_file) -> std::string {
+    hooks.passphrase = [ask = std::move(hooks.passphrase)](std::string_view key_file) {
       const net::needed_thread may_hold_locks;
-      try {
-        if (!self->is_silent_) return ask(key_file);
-      } catch (...) {
-        self->write({log_level::error, thrown_by("host::passphrase"), {}});
-      }
-      return {};
+      return ask(key_file);
     };
-  const auto guard_question = [&self]<typename Answer>(const char* name, std::function<Answer()>& question) {
-    if (!question) return;
-    question = [self, name, ask = std::move(question)]() -> Answer {
-      try {
-        if (!self->is_silent_) return ask();
-      } catch (...) {
-        self->write({log_level::error, thrown_by(name), {}});
-      }
-      return {};
-    };
-  };
-  guard_question("host::generation", hooks.generation);
-  guard_question("host::activity", hooks.activity);
+  self->guard_question("host::generation", hooks.generation);
+  self->guard_question("host::activity", hooks.activity);
   if (hooks.execute)
     hooks.execute = [self, of_host = std::move(hooks.execute)](std::function<void()> work) {
       self->execute(of_host, std::move(work));

@@ -12,6 +12,7 @@
 #include <string>
 #include <utility>
 
+#include "api/guarded.hpp"
 #include "base/log.hpp"
 #include "hauberk/host.hpp"
 #include "net/threads.hpp"
@@ -21,17 +22,21 @@ namespace engine {
 class engine;
 }
 
+/// Takes the host's function out of `hooks`; without one, lines go to standard error.
+[[nodiscard]] base::logger::sink log_of(host& hooks);
+
 /// In a `catch (...)`: says which function has thrown what. The unwinding of `pthread_exit` goes on.
 [[nodiscard]] std::string thrown_by(const char* function);
 [[nodiscard]] error would_deadlock(const char* call);
 
-/// Returns `call(timeout)`. On a thread that may not wait, it only tries.
-template <typename Call>
-auto wait_if_allowed(const char* name, std::chrono::milliseconds timeout, Call call) {
-  if (timeout.count() <= 0 || !net::needed_thread::is_this()) return call(timeout);
-  auto tried = call(std::chrono::milliseconds(0));
-  if (!tried && tried.error().code == errc::timed_out) tried = would_deadlock(name);
-  return tried;
+/// Returns `call(timeout)`, guarded, if the handle takes calls. On a thread that may not wait, it only tries.
+template <typename Inside, typename Call>
+auto wait_if_allowed(const std::unique_ptr<Inside>& of, const char* name, std::chrono::milliseconds timeout,
+                     Call call) {
+  const bool only_tries = timeout.count() > 0 && net::needed_thread::is_this();
+  auto done = guarded(of, [&] { return call(only_tries ? std::chrono::milliseconds(0) : timeout); });
+  if (only_tries && !done && done.error().code == errc::timed_out) done = would_deadlock(name);
+  return done;
 }
 
 /// For a function that runs within a call of the program: its exception ends that call, and gets its name.
@@ -74,6 +79,9 @@ class callbacks : public std::enable_shared_from_this<callbacks> {
   void silence() { is_silent_ = true; }
 
  private:
+  /// For a function whose exception is logged, and counts as an empty answer.
+  template <typename Answer, typename... Arguments>
+  void guard_question(const char* name, std::function<Answer(Arguments...)>& question);
   void write(const log_line& line) const;
   void execute(const decltype(host::execute)& of_host, std::function<void()> work);
 

@@ -11,7 +11,6 @@
 #include "api/events.hpp"
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
-#include "api/host_hooks.hpp"
 #include "api/options/option_change.hpp"
 #include "api/options/values.hpp"
 #include "api/stream.hpp"
@@ -107,6 +106,33 @@ engine::donor_wishes wishes_of(const host& hooks) {
     return round;
   };
   return wishes;
+}
+
+/// The host's allow list; one that throws is no welcome.
+decltype(engine::settings::admit) admission_of(host& hooks) {
+  if (!hooks.admit) return {};
+  return [ask = std::move(hooks.admit)](const mesh::hello& hello, const std::string& address,
+                                        const tls::certificate* shown, bool is_called) -> std::string {
+    peer who;
+    who.is_called = is_called;
+    who.name = hello.name;
+    who.address = address;
+    if (shown != nullptr) {
+      who.subject = shown->subject;
+      who.issuer = shown->issuer;
+      who.names = shown->names;
+      who.serial = shown->serial;
+      who.fingerprint = shown->fingerprint;
+      who.expires = shown->not_after;
+    }
+    try {
+      const auto why = ask(who);
+      if (!why) return {};
+      return why->empty() ? "it gave no reason" : *why;
+    } catch (...) {
+      return "its admit function threw an exception";
+    }
+  };
 }
 
 engine::settings as_stand_in(engine::settings guest) {

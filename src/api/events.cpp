@@ -1,5 +1,6 @@
 #include "api/events.hpp"
 
+#include <functional>
 #include <utility>
 
 #include "api/fragments.hpp"
@@ -119,23 +120,19 @@ event event_of(const replica::farewell_event& from) {
                   from.is_overruled};
 }
 
-void give_events(const replica::past& record, position_t first,
-                 const std::function<void(const event&)>& take) {
-  engine::each_event(
-      record, first,
-      [&](const replica::message_event& one) {
-        const std::string sender = to_string(one.sender.process);
-        take(message_of({one.position, 0, &sender, one.payload}));
-      },
-      [&](const replica::filler_event& one) {
-        take(event_of(engine::filler_item{one.position, one.what}));
-      });
-}
-
 engine::replay_hook replay_of(const history_replay& replay) {
   return [&replay](const engine::record_reader& read) {
     return replay([&](position_t first, const std::function<void(const event&)>& take) {
-      return read(first, [&](const replica::past& record) { give_events(record, first, take); });
+      const auto take_message = [&](const replica::message_event& one) {
+        const std::string sender = to_string(one.sender.process);
+        take(message_of({one.position, 0, &sender, one.payload}));
+      };
+      const auto take_filler = [&](const replica::filler_event& one) {
+        take(event_of(engine::filler_item{one.position, one.what}));
+      };
+      return read(first, [&](const replica::past& record) {
+        engine::each_event(record, first, take_message, take_filler);
+      });
     });
   };
 }

@@ -1,7 +1,6 @@
 // From the engine's events, views and links to those of the public face.
 #pragma once
 
-#include <functional>
 #include <vector>
 
 #include "engine/engine.hpp"
@@ -30,9 +29,6 @@ void add_leader(view& to, const replica::view& from, const replica::status& now)
 [[nodiscard]] event event_of(engine::state_item& from);
 [[nodiscard]] event event_of(const replica::farewell_event& from);
 
-/// The entries of `record` from `first` on, as a `history_reader` gives them.
-void give_events(const replica::past& record, position_t first,
-                 const std::function<void(const event&)>& take);
 /// It refers to `replay`.
 [[nodiscard]] engine::replay_hook replay_of(const history_replay& replay);
 

@@ -13,7 +13,6 @@
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
 #include "api/metrics/metrics.hpp"
-#include "api/options/values.hpp"
 #include "api/stream.hpp"
 #include "base/limits.hpp"
 #include "engine/calls/members.hpp"
@@ -117,17 +116,14 @@ result<position_t> group::broadcast_from(const payload_source& source, std::chro
 }
 
 result<void> group::wait_writable(std::size_t bytes, std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return wait_if_allowed("wait_writable", timeout, [&](std::chrono::milliseconds most) {
-    return guarded([&] { return impl_->inside().wait_writable(bytes, most); });
+  return wait_if_allowed(impl_, "wait_writable", timeout, [&](std::chrono::milliseconds most) {
+    return impl_->inside().wait_writable(bytes, most);
   });
 }
 
 result<void> group::wait_primary(std::chrono::milliseconds timeout) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return wait_if_allowed("wait_primary", timeout, [&](std::chrono::milliseconds most) {
-    return guarded([&] { return impl_->inside().wait_quorum(most); });
-  });
+  return wait_if_allowed(impl_, "wait_primary", timeout,
+                         [&](std::chrono::milliseconds most) { return impl_->inside().wait_quorum(most); });
 }
 
 std::optional<event> group::receive() {

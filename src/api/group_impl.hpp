@@ -65,8 +65,8 @@ class group::impl {
       if (!engine_->take(batch_, timeout)) return std::nullopt;
     }
     engine::item& one = batch_.items[next_++];
+    applied_.note(one);
     if (const auto* text = std::get_if<engine::message_item>(&one)) {
-      applied_.note(one);
       prefetch();
       return std::optional<event>(std::in_place, message_of(*text, cookies.take(text->ticket)));
     }
@@ -137,7 +137,6 @@ class group::impl {
   }
 
   void remember(const engine::item& one) {
-    applied_.note(one);
     if (const auto* seen = std::get_if<replica::view_event>(&one)) {
       seen_.set({*seen, seen_.last_set().changed});
     } else if (const auto* step = std::get_if<replica::policy_event>(&one)) {

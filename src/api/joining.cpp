@@ -1,6 +1,8 @@
 // The calls of `group` that come before there is one.
 #include <algorithm>
 #include <chrono>
+#include <memory>
+#include <mutex>
 #include <utility>
 
 #include "api/callbacks.hpp"
@@ -10,7 +12,6 @@
 #include "api/guarded.hpp"
 #include "api/options/server_profile.hpp"
 #include "api/options/values.hpp"
-#include "api/waiting_node.hpp"
 #include "base/limits.hpp"
 #include "engine/draw_uuid.hpp"
 #include "engine/engine.hpp"
@@ -18,6 +19,39 @@
 #include "net/standard_files.hpp"
 
 namespace hauberk {
+namespace {
+
+/// A node that `join` waits for, in an operator's hand: `host::waits` gets a function that makes it the
+/// group, and that does nothing any more once `join` has returned.
+class waiting_node {
+ public:
+  waiting_node(const host& hooks, engine::engine& node) : shared_(std::make_shared<shared>()) {
+    shared_->node = &node;
+    if (hooks.waits) hooks.waits([held = shared_] { return held->force(); });
+  }
+  waiting_node(const waiting_node&) = delete;
+  waiting_node& operator=(const waiting_node&) = delete;
+  ~waiting_node() {
+    const std::lock_guard hold(shared_->mutex);
+    shared_->node = nullptr;
+  }
+
+ private:
+  struct shared {
+    std::mutex mutex;
+    engine::engine* node = nullptr;
+
+    result<void> force() {
+      if (net::needed_thread::is_this()) return would_deadlock("`force`");
+      const std::lock_guard hold(mutex);
+      if (node == nullptr) return error(errc::closed, "this node no longer waits for its group");
+      return node->force_primary(std::chrono::seconds(10));
+    }
+  };
+  std::shared_ptr<shared> shared_;
+};
+
+}  // namespace
 
 result<group> group::join(const config& options, std::optional<recovered_position> recovered, host hooks) {
   return join(options, recovered, std::move(hooks), {});

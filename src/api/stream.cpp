@@ -7,7 +7,6 @@
 #include "api/callbacks.hpp"
 #include "api/guarded.hpp"
 #include "api/held_engine.hpp"
-#include "api/host_hooks.hpp"
 
 namespace hauberk {
 namespace {
@@ -42,24 +41,18 @@ const std::string& stream::purpose() const noexcept {
 }
 
 result<std::size_t> stream::read(std::span<std::byte> into, milliseconds patience) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return wait_if_allowed("stream::read", patience, [&](milliseconds most) {
-    return guarded([&] { return impl_->one->read(into, most); });
-  });
+  return wait_if_allowed(impl_, "stream::read", patience,
+                         [&](milliseconds most) { return impl_->one->read(into, most); });
 }
 
 result<void> stream::write(std::span<const std::byte> bytes, milliseconds patience) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return wait_if_allowed("stream::write", patience, [&](milliseconds most) {
-    return guarded([&] { return impl_->one->write(bytes, most); });
-  });
+  return wait_if_allowed(impl_, "stream::write", patience,
+                         [&](milliseconds most) { return impl_->one->write(bytes, most); });
 }
 
 result<void> stream::finish(milliseconds patience) {
-  if (!is_usable(impl_)) return closed_handle(impl_);
-  return wait_if_allowed("stream::finish", patience, [&](milliseconds most) {
-    return guarded([&] { return impl_->one->finish(most); });
-  });
+  return wait_if_allowed(impl_, "stream::finish", patience,
+                         [&](milliseconds most) { return impl_->one->finish(most); });
 }
 
 result<std::size_t> stream::write_some(std::span<const std::byte> bytes) {
