@@ -3,7 +3,8 @@
 // Nobody else in the process reads a clock. The strand never waits for the application: a slow one gets its
 // events later, and the group gets its heartbeats in time.
 //
-// Each concern is a part with its own state, in a header of its own. This class passes on between them.
+// Each concern is a part with its own state, in a header of its own. This class owns them, and passes on
+// between them. `engine` adds the calls of the application's threads.
 #pragma once
 
 #include <atomic>
@@ -54,15 +55,15 @@
 
 namespace hauberk::engine {
 
-class core final : private net::handler {
+class core : private net::handler {
  public:
-  /// The parts are those that the application's threads use, too. `settings` is completed by `start`.
-  core(settings& settings, guard& guard, strand& strand, waits& waits, submissions& submissions,
-       delivery& delivery, ticket_ends& ticket_ends, fences& fences, numbers& numbers);
+  /// `of` is completed by `start`.
+  explicit core(settings of);
   core(const core&) = delete;
   core& operator=(const core&) = delete;
   ~core() override = default;
 
+ protected:
   /// Reads the files, binds the port, and begins to bootstrap or join in the background. Errors: see
   /// `engine::start`.
   result<void> start();
@@ -75,50 +76,13 @@ class core final : private net::handler {
 
   // Any thread.
 
-  [[nodiscard]] bool has_crashed() const { return kept_.has_crashed(); }
-  [[nodiscard]] recovered_position last_message_of_state() const { return last_message_of_state_; }
-  [[nodiscard]] bool was_keeper() const {
-    const replica::record& past = kept_.begun_with();
-    const bool is_named = past.is_empty() ? has_keepers_file_ : past.newest()->keepers.is_on();
-    return is_named && !past.given_up && settings_.weight > 0;
-  }
-  /// What the state file said at the start.
-  [[nodiscard]] const replica::record& begun_with() const { return kept_.begun_with(); }
   /// There is something to do for the strand.
   void wake();
-  /// The node leaves, once what was broadcast has been ordered.
-  void leave();
   /// As if by a crash: no word to the others, and what they make of our broadcasts stays unknown here.
   void abandon(errc reason = errc::timed_out,
                std::string why = "the group did not let this node leave in time");
-  /// Goes by those of these settings that a node may change for itself; on the strand.
-  void use(const settings& wanted);
-  /// See `changes::ask`.
-  void ask(changes::maker_t make, changes::answer_t then);
-  /// See `roster::invite`.
-  void invite(std::string name);
-  [[nodiscard]] bool knows(const std::string& name) const { return roster_.knows(name); }
   void set_isolated(bool wanted);
-  void set_desynced(bool is_desynced);
-  void report_problem(std::string text);
-  void report_task(wire::task_report task);
-  void save_left_out(position_t first, position_t last) {
-    strand_.post([this, first, last] { past_.own.save_left_out(first, last); });
-  }
-  void watch_progress(std::function<application_progress()> ask);
-  /// Not on the strand: it waits for the disk.
-  result<void> change_history_key(const std::string& key_file) { return past_.own.change_key(key_file); }
-  void note_saved(position_t position) { past_.own.note_saved(position); }
-  /// The application has shown that it keeps a position: see `saved_state::keeps_position`.
-  void note_keeps_position();
-  void note_receiving() { past_.own.note_receiving(); }
-  certificate_files& files() { return files_; }
-  [[nodiscard]] const certificate_files& files() const { return files_; }
-  greetings& entry() { return greetings_; }
-  stream_links& streams() { return streams_; }
-  state_copies& copies() { return copies_; }
 
- private:
   // The transport's threads.
   void on_up(net::connection_id id, bool dialled, std::string remote, link::up peer) override;
   void on_messages(net::connection_id id, std::vector<wire::message> batch) override;
@@ -143,11 +107,10 @@ class core final : private net::handler {
   void handle(link_up& one);
   void handle(link_messages& one);
   void handle(link_written& one) { sending_.take_credit(one); }
-  void handle(link_worn& one);
-  void handle(link_down& one);
-  void handle(dial_failed& one);
   static void handle(const task& one) { one(); }
   static void handle(const commit_step& one) { one.run(); }
+  void handle_down(net::connection_id id, std::uint64_t dial, const link::down& end);
+  void handle_dial_failed(std::uint64_t dial, net::dial_failure why, const std::string& text);
   /// This run has only moved commits on so far, and the replica needs no more than that.
   [[nodiscard]] bool is_calm() const { return housekeeping_.is_short_run() && strand_.replica->is_calm(); }
   void keep_house();
@@ -211,65 +174,69 @@ class core final : private net::handler {
 
   // What follows when options, certificates or the group's policy change (tuning.cpp).
   [[nodiscard]] replica::settings replication() const;
+  /// Goes by those of these settings that a node may change for itself.
+  void use(const settings& wanted);
   void use_timing();
   void report_ram_disks();
   void use_policies();
   void enter_policy();
   void use_certificates(std::uint64_t number);
 
-  settings& settings_;
-  guard& guard_;
-  strand& strand_;
-  waits& waits_;
-  submissions& submissions_;
-  delivery& delivery_;
-  ticket_ends& ticket_ends_;
-  fences& fences_;
-  numbers& numbers_;
+  settings settings_;  // constant once this has started
+  guard guard_{settings_};
+  net::worker worker_{settings_.sockets.threads, "hauberk-work"};
+  strand strand_{settings_, worker_};
+
+  // The application's threads use these, too.
+  waits waits_{settings_};
+  submissions submissions_;
+  delivery delivery_{settings_.delivery_entries_max, settings_.delivery_bytes_max};
+  ticket_ends ticket_ends_;
+  fences fences_{strand_};
+  numbers numbers_{strand_, guard_};
 
   inbox inbox_;
   std::atomic<bool> awake_{true};  // a run is posted; true until `begin`, so that nothing runs before it
-  std::atomic<bool> keeps_position_{false};
-  std::vector<input> inputs_;  // of this run
+  std::vector<input> inputs_;      // of this run
   base::time_point alarm_ = base::never;
   housekeeping housekeeping_;
   bool ignores_split_brain_ = settings_.ignores_split_brain;  // as it is now
-  replica::settings tuned_;                                   // as this node is tuned: see `replication`
+  replica::settings tuned_ = settings_.replication;           // as this node is tuned: see `replication`
 
-  changes changes_;
+  changes changes_{strand_};
   kept_state kept_;
-  founding founding_;
+  founding founding_{strand_};
   certificate_files files_;
-  anchor_proposals anchors_;
-  timing_proposal timing_{settings_, strand_, changes_};
-  durability_proposal durability_{settings_, strand_, changes_};
+  anchor_proposals anchors_{strand_, guard_, changes_, files_};
+  timing_proposal timing_{strand_, changes_};
+  durability_proposal durability_{strand_, changes_};
   policy_steps policy_;
   roster roster_{settings_};
-  greetings greetings_;
+  greetings greetings_{strand_, guard_, submissions_, roster_};
 
   links links_;
   sending sending_;
   connections connections_;
-  link_log link_log_;
-  reminders reminders_;
-  revocations revocations_;
+  link_log link_log_{strand_, numbers_};
+  reminders reminders_{strand_};
+  revocations revocations_{strand_, guard_, links_, connections_, link_log_, changes_};
   matrix matrix_;
   round_trips round_trips_;
   disputes disputes_;
-  flapping flapping_;
-  own_broadcasts broadcasts_;
+  flapping flapping_{settings_.losses_max};
+  own_broadcasts broadcasts_{strand_, submissions_, delivery_, settings_.replication.window_bytes};
   stream_links streams_;
-  state_copies copies_;
-  spool_space spool_space_;
-  delivery_spool spool_;
+  spool_space spool_space_{settings_.history_file, settings_.history_bytes, settings_.spool_bytes};
+  delivery_spool spool_{strand_, delivery_, spool_space_};
   struct {
     history_file own;
     history_guests guests;
     history_transfer to_replica, to_file;
   } past_;
-  activity activity_{settings_, strand_, streams_, past_.to_replica, past_.to_file};
-  self_report report_{settings_, strand_, numbers_, links_, spool_, roster_, activity_};
-  visitors visitors_;
+  state_copies copies_{strand_, waits_, streams_, past_.own};
+  activity activity_{strand_, streams_, past_.to_replica, past_.to_file};
+  self_report report_{strand_, numbers_, links_, spool_, roster_, activity_};
+  visitors visitors_{strand_, guard_, changes_, matrix_, report_, founding_, roster_, files_, greetings_};
 
   std::vector<ram_disk_use> ram_disks_;  // they matter while the group is durable
   std::string obstacle_to_keeping_;      // empty at an observer

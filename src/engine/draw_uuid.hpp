@@ -1,4 +1,4 @@
-// A new identifier, for a process or a history.
+// A new identifier, for a process or a history, and a seed for random numbers.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +16,11 @@ namespace hauberk::engine {
   made.bytes[6] = static_cast<std::uint8_t>((made.bytes[6] & 0x0f) | 0x40);
   made.bytes[8] = static_cast<std::uint8_t>((made.bytes[8] & 0x3f) | 0x80);
   return made;
+}
+
+[[nodiscard]] inline std::uint64_t draw_seed() {
+  std::random_device chance;
+  return static_cast<std::uint64_t>(chance()) << 32U | chance();
 }
 
 }  // namespace hauberk::engine

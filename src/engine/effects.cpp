@@ -116,7 +116,8 @@ void core::carry_out(replica::page_out& one) {
 
 void core::carry_out(replica::forget_peer& one) {
   strand_.mesh->forget(strand_.now, one.process);
-  streams_.end_with(one.process, error(errc::closed, "it is no member of the group any more"));
+  streams_.end_those(error(errc::closed, "it is no member of the group any more"),
+                     [&](const stream_links::peer& with) { return with.process == one.process; });
 }
 
 // The replica tells nobody what rests on a record that is not on the disk yet: the strand need not wait. It

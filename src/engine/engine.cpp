@@ -1,9 +1,9 @@
 // The calls of the application, on its own threads.
 #include <algorithm>
+#include <future>
 #include <utility>
 
 #include "engine/calls/waiting.hpp"
-#include "engine/delivery/page_out.hpp"
 #include "engine/engine.hpp"
 
 namespace hauberk::engine {
@@ -13,28 +13,11 @@ error only_votes() {
   return {errc::refused, "this node is an arbitrator (pc.arbitrator): it votes, but broadcasts nothing"};
 }
 
-// The last member with data leaves without a view, so nobody is left to let an arbitrator go.
-void give_up_leaving(core& node, bool is_arbitrator_without_quorum) {
-  if (!is_arbitrator_without_quorum) return node.abandon();
-  node.abandon(errc::timed_out,
-               "the group did not let this node leave in time: this arbitrator has no quorum, as when the "
-               "members with data have stopped first. To avoid the wait, stop it before "
-               "the last of them");
-}
-
 }  // namespace
-
-engine::engine(settings of)
-    : settings_(std::move(of)),
-      worker_(settings_.sockets.threads, "hauberk-work"),
-      submissions_(settings_.replication.send_window_bytes,
-                   settings_.broadcast_bytes_max.value_or(settings_.replication.payload_bytes_max),
-                   pager_of(settings_)),
-      delivery_(settings_.delivery_entries_max, settings_.delivery_bytes_max) {}
 
 result<std::unique_ptr<engine>> engine::start(settings of) {
   std::unique_ptr<engine> made(new engine(std::move(of)));
-  if (auto started = made->core_.start(); !started) return started.error();
+  if (auto started = made->core::start(); !started) return started.error();
   made->on_stop_.emplace(made->settings_.stop, [one = made.get()] { one->interrupt(); });
   if (made->settings_.watches_files && made->guard_.current()->security)
     if (auto watched = made->watch(true); !watched) return watched.error();
@@ -42,38 +25,36 @@ result<std::unique_ptr<engine>> engine::start(settings of) {
 }
 
 engine::~engine() {
-  core_.streams().end(error(errc::closed, "this node has shut down"));
+  streams_.end(error(errc::closed, "this node has shut down"));
   submissions_.close();
   worker_.stop();
   fences_.end();
-  core_.stop();
-  (void)core_.files().watch(false);
+  stop();
+  (void)files_.watch(false);
 }
 
 // Whoever waits hears of it, unless a function of the host holds up the strand.
 void engine::halt() {
-  core_.streams().end(error(errc::closed, "this process is ending"));
+  streams_.end(error(errc::closed, "this process is ending"));
   submissions_.close();
-  core_.abandon();
+  abandon();
   (void)waits_.wait_out(std::chrono::milliseconds(500), false);
-  core_.stop();
+  stop();
   worker_.stop();
-  (void)core_.files().watch(false);
+  (void)files_.watch(false);
 }
 
 void engine::interrupt() {
   submissions_.interrupt();
-  if (settings_.is_guest) core_.streams().end(interrupted());
+  if (settings_.is_guest) streams_.end(interrupted());
   waits_.look_again();
 }
-
-result<void> engine::wait_primary(std::chrono::milliseconds timeout) { return waits_.wait_primary(timeout); }
 
 result<std::uint64_t> engine::broadcast(std::span<const std::span<const std::byte>> payloads,
                                         const std::function<void(std::uint64_t ticket)>& note) {
   if (settings_.arbitrator) return only_votes();
   auto first = submissions_.add(payloads, note);
-  if (first) core_.wake();
+  if (first) wake();
   return first;
 }
 
@@ -82,7 +63,7 @@ result<std::uint64_t> engine::broadcast_gathered(std::span<const std::span<const
                                                  bool is_urgent) {
   if (settings_.arbitrator) return only_votes();
   auto ticket = submissions_.add_gathered(parts, note, is_urgent);
-  if (ticket) core_.wake();
+  if (ticket) wake();
   return ticket;
 }
 
@@ -90,29 +71,32 @@ result<std::uint64_t> engine::broadcast(std::span<const std::byte> payload, tick
   return broadcast({&payload, 1}, [&](std::uint64_t ticket) { ticket_ends_.add(ticket, std::move(ended)); });
 }
 
-result<void> engine::wait_writable(std::uint64_t bytes, std::chrono::milliseconds timeout) {
-  return submissions_.wait_writable(bytes, timeout);
+bool engine::take(batch& into, std::chrono::milliseconds timeout) {
+  past_.own.note_receiving();
+  const auto got = delivery_.take(into, timeout);
+  if (got.was_starved) wake();
+  return got.any;
 }
 
-bool engine::take(batch& into, std::chrono::milliseconds timeout) {
-  core_.note_receiving();
-  const auto got = delivery_.take(into, timeout);
-  if (got.was_starved) core_.wake();
-  return got.any;
+// The last member with data leaves without a view, so nobody is left to let an arbitrator go.
+void engine::give_up_leaving() {
+  if (!settings_.arbitrator || is_primary()) return abandon();
+  abandon(errc::timed_out,
+          "the group did not let this node leave in time: this arbitrator has no quorum, as when the "
+          "members with data have stopped first. To avoid the wait, stop it before the last of them");
 }
 
 result<void> engine::begin_leaving() {
   if (submissions_.is_closed()) return left_group();
   submissions_.close();
-  core_.leave();
+  strand_.post([this] { is_leaving_ = !strand_.is_out; });  // once what was broadcast has been ordered
   return {};
 }
 
 result<void> engine::begin_leaving(std::chrono::milliseconds timeout) {
   const bool has_begun = !begin_leaving();
   if (has_begun && waits_.wait_out(std::chrono::milliseconds(0), false)) return left_group();
-  strand_.transport->call_after(bounded(timeout),
-                                [this] { give_up_leaving(core_, settings_.arbitrator && !is_primary()); });
+  strand_.transport->call_after(bounded(timeout), [this] { give_up_leaving(); });
   return {};
 }
 
@@ -127,7 +111,7 @@ result<void> engine::leave(std::chrono::milliseconds timeout) {
   const bool has_begun = !begin_leaving();
   if (has_begun && waits_.wait_out(std::chrono::milliseconds(0), false)) return left_group();
   if (waits_.wait_out(timeout, !was_stopping)) return waits_.end();
-  give_up_leaving(core_, settings_.arbitrator && !is_primary());
+  give_up_leaving();
   (void)waits_.wait_out(std::chrono::milliseconds::max(), false);
   if (waits_.is_stopping() && !was_stopping)
     return waits_.too_late("the group did not let this node leave in time: it is out as if it had crashed");
@@ -146,7 +130,7 @@ result<position_t> engine::fence(std::chrono::milliseconds timeout) {
                          " ms");
 }
 
-void engine::fence(fence_answer answer) {
+void engine::fence(fences::answer_t answer) {
   if (submissions_.is_closed()) return answer(left_group());
   if (const auto at = fences_.leased()) return answer(*at);
   fences_.ask(std::move(answer));
@@ -154,11 +138,9 @@ void engine::fence(fence_answer answer) {
 
 result<void> engine::force_primary(std::chrono::milliseconds timeout, bool only_half) {
   if (submissions_.is_closed()) return left_group();
-  const auto asked = std::make_shared<std::promise<result<void>>>();
-  auto answer = asked->get_future();
-  strand_.post([this, asked, only_half] {
-    if (strand_.is_out) return asked->set_value(error(errc::closed, "this node has left the group"));
-    asked->set_value(strand_.replica->force(strand_.now, {.needs_half = only_half}));
+  auto answer = strand_.answer_to([this, only_half]() -> result<void> {
+    if (strand_.is_out) return error(errc::closed, "this node has left the group");
+    return strand_.replica->force(strand_.now, {.needs_half = only_half});
   });
   if (answer.wait_for(bounded(timeout)) != std::future_status::ready)
     return error(errc::timed_out, "this node did not begin with it within " +
@@ -169,28 +151,51 @@ result<void> engine::force_primary(std::chrono::milliseconds timeout, bool only_
 result<std::string> engine::change(changes::maker_t make, std::chrono::milliseconds timeout) {
   if (submissions_.is_closed()) return left_group();
   if (!is_primary()) return not_primary();
-  auto answer = waits_.wait_answer<std::string>(
-      timeout, [&](changes::answer_t then) { core_.ask(std::move(make), std::move(then)); });
+  auto answer = waits_.wait_answer<std::string>(timeout, [&](changes::answer_t then) {
+    strand_.post([this, make = std::move(make), then = std::move(then)] { changes_.ask(make, then); });
+  });
   if (answer) return std::move(*answer);
   return waits_.too_late("no view made the change within " + std::to_string(timeout.count()) +
                          " ms; it may still come: look at the next views");
 }
 
-result<std::shared_ptr<byte_stream>> engine::open_stream(const std::string& member,
-                                                         const std::string& purpose,
-                                                         std::chrono::milliseconds timeout) {
-  return core_.streams().open(member, purpose, timeout, false);
+result<std::string> engine::change_policy(const wish& wanted, bool is_trial,
+                                          std::chrono::milliseconds timeout) {
+  if (submissions_.is_closed()) return error(errc::closed, "the group was left: join again");
+  const auto end = std::chrono::steady_clock::now() + bounded(timeout);
+  for (;;) {
+    const auto made = guard_.propose(wanted);
+    if (!made) return made.error();
+    const auto left = std::max(end - std::chrono::steady_clock::now(), std::chrono::steady_clock::duration{});
+    auto answer =
+        change([made = *made, is_trial](const replica::view& in) { return made.as_change(is_trial, in); },
+               std::chrono::ceil<std::chrono::milliseconds>(left));
+    const bool is_stale = !answer && answer.error().code == errc::superseded;
+    if (!is_stale || !guard_.wait_for_another(made->from, end)) return answer;
+  }
 }
 
-void engine::open_stream(const std::string& member, const std::string& purpose,
-                         std::chrono::milliseconds timeout, const stream_answer& answer) {
-  core_.streams().open(member, purpose, timeout, answer);
+result<void> engine::reload(std::chrono::milliseconds timeout) {
+  const auto loaded = files_.load(true);
+  if (!loaded) return loaded.error();
+  return loaded->proposal.empty() ? result<void>() : propose_anchors(*loaded, timeout);
 }
 
-result<std::shared_ptr<byte_stream>> engine::ask_for_state(const donor_wishes& wishes,
-                                                           std::chrono::milliseconds timeout,
-                                                           std::chrono::milliseconds patience) {
-  return core_.copies().ask(wishes, timeout, patience);
+// Other anchors than the group's are on file.
+result<void> engine::propose_anchors(const guard::reloaded& loaded, std::chrono::milliseconds timeout) {
+  settings_.log(
+      base::level::info,
+      "socket.ssl_ca has other trust anchors than the group: this node proposes them to the group" +
+          (loaded.now != nullptr ? std::string()
+                                 : "; until then the old certificates stay in force: " + loaded.obstacle));
+  const auto answer = change_policy({{"socket.ssl_anchors", "file"}}, false, timeout);
+  if (answer) return {};
+  if (answer.error().code == errc::timed_out) return answer.error();  // it may still come: the log will tell
+  const std::string why = guard_.with_names(answer.error().text);
+  settings_.log(base::level::warning, "the trust anchors stay as they were: " + why);
+  return error(
+      answer.error().code,
+      "socket.ssl_ca has other trust anchors than the group, and the group has not accepted them: " + why);
 }
 
 result<void> engine::may_tune(const settings& wanted) const {
@@ -208,62 +213,66 @@ result<void> engine::may_tune(const settings& wanted) const {
 result<void> engine::tune(settings wanted) {
   if (auto allowed = may_tune(wanted); !allowed) return allowed;
   if (submissions_.is_closed()) return error(errc::closed, "the group was left: join again");
-  const auto done = std::make_shared<std::promise<void>>();
-  strand_.post([this, done, &wanted] {
-    core_.use(wanted);
-    done->set_value();
+  auto done = strand_.answer_to([&] {
+    use(wanted);
+    return result<void>();
   });
-  done->get_future().get();
-  return {};
+  return done.get();
 }
 
 result<void> engine::change_history_key(const std::string& key_file) {
   if (submissions_.is_closed()) return left_group();
-  return core_.change_history_key(key_file);
+  return past_.own.change_key(key_file);
 }
 
-void engine::set_entry(entry_rules rules) { core_.entry().set_entry(std::move(rules)); }
+bool engine::was_keeper() const {
+  const replica::record& past = kept_.begun_with();
+  const bool is_named = past.is_empty() ? has_keepers_file_ : past.newest()->keepers.is_on();
+  return is_named && !past.given_up && settings_.weight > 0;
+}
 
-void engine::isolate() noexcept { strand_.transport->isolate(); }
+void engine::invite(std::string name) {
+  strand_.post([this, name = std::move(name)] { roster_.invite(strand_.now, name); });
+}
 
-void engine::set_isolated(bool wanted) { core_.set_isolated(wanted); }
+void engine::note_keeps_position() {
+  if (!keeps_position_.load(std::memory_order_relaxed) && !keeps_position_.exchange(true))
+    strand_.post([this] { kept_.save_keeps_position(); });
+}
+
+result<void> engine::post(task one) {
+  if (submissions_.is_closed()) return left_group();
+  strand_.post(std::move(one));
+  return {};
+}
 
 result<void> engine::watch_progress(std::function<application_progress()> ask) {
-  if (submissions_.is_closed()) return left_group();
-  core_.watch_progress(std::move(ask));
-  return {};
+  return post([this, ask = std::move(ask)] { ask_progress_ = ask; });
 }
 
 result<void> engine::set_desynced(bool is_desynced) {
-  if (submissions_.is_closed()) return left_group();
-  core_.set_desynced(is_desynced);
-  return {};
+  return post([this, is_desynced] { spool_.set_desynced(is_desynced); });
 }
 
 result<void> engine::save_left_out(position_t first, position_t last) {
-  if (submissions_.is_closed()) return left_group();
-  core_.save_left_out(first, last);
-  return {};
+  return post([this, first, last] { past_.own.save_left_out(first, last); });
 }
 
 result<void> engine::report_problem(std::string text) {
-  if (submissions_.is_closed()) return left_group();
-  core_.report_problem(std::move(text));
-  return {};
+  return post([this, text = std::move(text)] { report_.note_problem(text); });
 }
 
 result<void> engine::report_task(std::string_view text, bool is_finished) {
-  if (submissions_.is_closed()) return left_group();
   // A statement can have megabytes, and no more than this is ever sent.
-  core_.report_task({.text = std::string(text.substr(0, base::limits::reason_bytes_max)),
-                     .is_finished = is_finished && !text.empty()});
-  return {};
+  const wire::task_report made{.text = std::string(text.substr(0, base::limits::reason_bytes_max)),
+                               .is_finished = is_finished && !text.empty()};
+  return post([this, made] { report_.note_task(made); });
 }
 
 snapshot engine::counted() const {
   snapshot made = numbers_.published();
-  made.reloads = core_.files().loads();
-  made.reloads_failed = core_.files().failures();
+  made.reloads = files_.loads();
+  made.reloads_failed = files_.failures();
   const auto broadcasts = submissions_.counted();
   made.broadcast_messages = broadcasts.messages;
   made.broadcast_bytes = broadcasts.bytes;
@@ -276,7 +285,5 @@ snapshot engine::counted() const {
   made.links_refused += away.crowded + away.not_allowed;
   return made;
 }
-
-link_knowledge_ptr engine::linked() const { return numbers_.links(); }
 
 }  // namespace hauberk::engine

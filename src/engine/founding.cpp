@@ -44,10 +44,9 @@ void founding::note_up(std::uint64_t dial) {
   if (machine_) machine_->handle_dial_up(dial);
 }
 
-void founding::note_refused(std::uint64_t dial, const error& why) {
+void founding::note_failed(std::uint64_t dial, bool is_refused) {
   using enum startup::silence;
-  if (machine_)
-    machine_->handle_dial_failed(dial, why.code == errc::bad_certificate ? unknown : nobody_listens);
+  if (machine_) machine_->handle_dial_failed(dial, is_refused ? nobody_listens : unknown);
 }
 
 // The mesh dials that address again within `retry_max`.
@@ -56,12 +55,6 @@ void founding::note_unlinked_group() {
   const base::duration lasts = 2 * settings_.meshing.retry_max + settings_.replication.suspect_timeout;
   refused_until_ = strand_.now + lasts;
   if (!strand_.is_primary) strand_.replica->handle_unlinked_group(strand_.now, strand_.now + lasts);
-}
-
-void founding::note_failed(std::uint64_t dial, net::dial_failure why) {
-  using enum startup::silence;
-  if (machine_)
-    machine_->handle_dial_failed(dial, why == net::dial_failure::refused ? nobody_listens : unknown);
 }
 
 void founding::note_link(const uuid& process, const std::string& name) {
@@ -115,7 +108,7 @@ std::string founding::words_for(const startup::reason& why) const {
 void founding::carry_out(const startup::decision& what) {
   using enum startup::decision::step;
   const std::string why = what.why ? words_for(*what.why) : "";
-  if (what.what == refuse) return give_up_(errc::refused, why);
+  if (what.what == refuse) return strand_.give_up(errc::refused, why);
   if (what.awaits_expected_keepers) strand_.replica->await_keepers(settings_.expected_members);
   if (what.what == join) {
     const bool may_force_later =
@@ -142,7 +135,7 @@ void founding::carry_out(const startup::decision& what) {
   const replica::beginning how{history, from, what.last_message};
   if (!what.is_forced) return strand_.replica->bootstrap(strand_.now, how);
   if (const auto forced = strand_.replica->force(strand_.now, {.at_start = how}); !forced)
-    give_up_(errc::closed, forced.error().text);
+    strand_.give_up(errc::closed, forced.error().text);
 }
 
 }  // namespace hauberk::engine

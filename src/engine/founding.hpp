@@ -6,18 +6,14 @@
 #include <optional>
 #include <string>
 
-#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 #include "startup/machine.hpp"
 
 namespace hauberk::engine {
 
-class founding {
+class founding : engine_part {
  public:
-  /// `give_up` ends this node's stay before it began.
-  founding(const settings& settings, strand& strand,
-           std::function<void(errc reason, const std::string& why)> give_up)
-      : settings_(settings), strand_(strand), give_up_(std::move(give_up)) {}
+  using engine_part::engine_part;
 
   /// `deliver_file` gives the application all up to `facts::on_file`, and returns how far it came.
   void begin(startup::facts of, bool is_keeper, std::function<position_t()> deliver_file);
@@ -34,12 +30,12 @@ class founding {
 
   void note_dial(std::uint64_t dial, const std::string& address);
   void note_up(std::uint64_t dial);
-  void note_refused(std::uint64_t dial, const error& why);
-  /// The refusal was for the policy, and came from a member of a group with a quorum.
+  /// `is_refused`: what is at that address, if anything, is no node of this group.
+  void note_failed(std::uint64_t dial, bool is_refused);
+  /// A refusal was for the policy, and came from a member of a group with a quorum.
   void note_unlinked_group();
   /// This node has refused a peer that it does not know.
   void note_unadmitted(const std::string& refusal);
-  void note_failed(std::uint64_t dial, net::dial_failure why);
   void note_link(const uuid& process, const std::string& name);
   void hear(const uuid& process, const replica::envelope& said);
 
@@ -47,9 +43,6 @@ class founding {
   void carry_out(const startup::decision& what);
   [[nodiscard]] startup::linked_peers links() const;
 
-  const settings& settings_;
-  strand& strand_;
-  const std::function<void(errc, const std::string&)> give_up_;
   std::optional<startup::machine> machine_;  // until this node has a view
   std::optional<recovered_position> on_file_;
   bool is_keeper_ = false;  // by its history file

@@ -2,17 +2,13 @@
 // once.
 #pragma once
 
-#include <cstdint>
 #include <functional>
-#include <future>
 #include <mutex>
 #include <string>
 #include <utility>
 #include <variant>
 #include <vector>
 
-#include "engine/settings.hpp"
-#include "engine/streams/byte_stream.hpp"
 #include "net/transport.hpp"
 
 namespace hauberk::engine {
@@ -31,20 +27,6 @@ struct link_written {
   net::connection_id id = 0;
   std::size_t bulk_bytes = 0;
 };
-struct link_worn {
-  net::connection_id id = 0;
-};
-struct link_down {
-  net::connection_id id = 0;
-  std::uint64_t dial = 0;
-  link::down why;
-};
-struct dial_failed {
-  std::uint64_t dial = 0;
-  net::dial_failure why = net::dial_failure::refused;
-  std::string text;
-};
-
 /// What a part of the engine has to do, and nobody else need know.
 using task = std::function<void()>;
 
@@ -53,8 +35,7 @@ struct commit_step {
   task run;
 };
 
-using input =
-    std::variant<link_up, link_messages, link_written, link_worn, link_down, dial_failed, task, commit_step>;
+using input = std::variant<link_up, link_messages, link_written, task, commit_step>;
 
 class inbox {
  public:

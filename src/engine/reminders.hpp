@@ -5,16 +5,15 @@
 #include <chrono>
 #include <string>
 
-#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class reminders {
+class reminders : engine_part {
  public:
   static constexpr base::duration period = std::chrono::seconds(10);
 
-  reminders(const settings& settings, const strand& strand) : settings_(settings), strand_(strand) {}
+  using engine_part::engine_part;
 
   /// `is_catching_up`: history is arriving, so this node does not wait though it is no member yet.
   void handle_time(bool is_catching_up);
@@ -26,8 +25,6 @@ class reminders {
   /// The members without a link to this node, each with its reason; empty if there is none.
   [[nodiscard]] std::string missing_members() const;
 
-  const settings& settings_;
-  const strand& strand_;
   base::time_point looks_at_{};
   base::time_point since_ = base::never;  // the wait began
   base::time_point says_at_ = base::never;

@@ -48,41 +48,8 @@ void core::wake() {
   if (!awake_.load() && !awake_.exchange(true)) strand_.transport->post([this] { run(); });
 }
 
-void core::leave() {
-  strand_.post([this] { is_leaving_ = !strand_.is_out; });
-}
-
 void core::abandon(errc reason, std::string why) {
   strand_.post([this, reason, why = std::move(why)] { give_up(reason, why); });
-}
-
-void core::note_keeps_position() {
-  if (!keeps_position_.load(std::memory_order_relaxed) && !keeps_position_.exchange(true))
-    strand_.post([this] { kept_.save_keeps_position(); });
-}
-
-void core::report_problem(std::string text) {
-  strand_.post([this, text = std::move(text)] { report_.note_problem(text); });
-}
-
-void core::report_task(wire::task_report task) {
-  strand_.post([this, task = std::move(task)] { report_.note_task(task); });
-}
-
-void core::set_desynced(bool is_desynced) {
-  strand_.post([this, is_desynced] { spool_.set_desynced(is_desynced); });
-}
-
-void core::watch_progress(std::function<application_progress()> ask) {
-  strand_.post([this, ask = std::move(ask)] { ask_progress_ = ask; });
-}
-
-void core::ask(changes::maker_t make, changes::answer_t then) {
-  strand_.post([this, make = std::move(make), then = std::move(then)] { changes_.ask(make, then); });
-}
-
-void core::invite(std::string name) {
-  strand_.post([this, name = std::move(name)] { roster_.invite(strand_.now, name); });
 }
 
 void core::on_up(net::connection_id id, bool dialled, std::string remote, link::up peer) {
@@ -101,13 +68,18 @@ void core::on_written(net::connection_id id, std::size_t bulk_bytes) {
   if (const link_written one{id, bulk_bytes}; !sending_.note_written(one)) tell(one);
 }
 void core::on_worn(net::connection_id id) {
-  if (!streams_.hear_worn(id)) tell(link_worn{id});
+  if (streams_.hear_worn(id)) return;
+  tell([this, id] {
+    if (!strand_.is_out) strand_.mesh->renew_link(strand_.now, id);
+  });
 }
 void core::on_down(net::connection_id id, std::uint64_t dial, link::down why) {
-  if (!streams_.hear_down(id, why)) tell(link_down{id, dial, std::move(why)});
+  if (!streams_.hear_down(id, why))
+    tell([this, id, dial, why = std::move(why)] { handle_down(id, dial, why); });
 }
 void core::on_dial_failed(std::uint64_t dial, net::dial_failure why, std::string text) {
-  if (!streams_.hear_dial_failed(dial, why, text)) tell(dial_failed{dial, why, std::move(text)});
+  if (!streams_.hear_dial_failed(dial, why, text))
+    tell([this, dial, why, text = std::move(text)] { handle_dial_failed(dial, why, text); });
 }
 
 // ---- the strand ----
@@ -261,24 +233,19 @@ void core::add_measurements(mesh::link_report& row) {
   numbers_.count.round_trip_max_ns = std::uint64_t{longest_us} * 1000;
 }
 
-void core::handle(link_worn& one) {
-  if (!strand_.is_out) strand_.mesh->renew_link(strand_.now, one.id);
-}
-
-void core::handle(link_down& one) {
-  connections_.remove(one.id);
-  matrix_.remove(one.id);
-  roster_.remove_link(strand_.now, one.id);
-  if (visitors_.remove(one.id) || strand_.is_out) return;
+void core::handle_down(net::connection_id id, std::uint64_t dial, const link::down& end) {
+  connections_.remove(id);
+  matrix_.remove(id);
+  roster_.remove_link(strand_.now, id);
+  if (visitors_.remove(id) || strand_.is_out) return;
   has_new_troubles_ = true;
-  const link::down& end = one.why;
   constexpr std::array doubts{tls::check::chain, tls::check::date, tls::check::policy, tls::check::by_peer};
   const bool is_own_address = end.why.text.ends_with(mesh::words_itself);  // it is among its own peers
   if (end.why.code != errc::closed && !is_own_address &&
       std::ranges::find(doubts, end.failed) != doubts.end())
     anchors_.look_at_files();
   const bool will_follow = policy_.is_settled_by_following(end.told);
-  const bool is_dialled = one.dial != 0;
+  const bool is_dialled = dial != 0;
   if (!end.told.text.empty()) policy_.hear(end.told, is_dialled);
   const bool is_refused = end.failed == tls::check::parameters || end.failed == tls::check::by_peer;
   const bool has_failed_handshake =
@@ -286,7 +253,7 @@ void core::handle(link_down& one) {
   if (is_dialled && has_failed_handshake) policy_.try_other_policy();
   if (end.was_up) {
     link_log_.note_end(end);
-    strand_.mesh->handle_down(strand_.now, one.id, end.why);
+    strand_.mesh->handle_down(strand_.now, id, end.why);
     drain_mesh();
     return;
   }
@@ -296,29 +263,20 @@ void core::handle(link_down& one) {
   if (!is_dialled) return;
   if (!end.secret_digest.empty()) roster_.expect(strand_.now, end.secret_digest);
   if (end.told.is_member) founding_.note_unlinked_group();
-  founding_.note_refused(one.dial, end.why);
-  strand_.mesh->handle_dial_failed(strand_.now, one.dial, mesh::failure::rejected, end.why.text);
+  founding_.note_failed(dial, end.why.code != errc::bad_certificate);
+  strand_.mesh->handle_dial_failed(strand_.now, dial, mesh::failure::rejected, end.why.text);
 }
 
-void core::handle(dial_failed& one) {
+void core::handle_dial_failed(std::uint64_t dial, net::dial_failure why, const std::string& text) {
   if (strand_.is_out) return;
   has_new_troubles_ = true;
   ++numbers_.count.dials_failed;
-  founding_.note_failed(one.dial, one.why);
-  const mesh::failure why = [&] {
-    switch (one.why) {
-      case net::dial_failure::refused:
-        return mesh::failure::refused;
-      case net::dial_failure::unreachable:
-        return mesh::failure::unreachable;
-      case net::dial_failure::timed_out:
-        return mesh::failure::timed_out;
-      case net::dial_failure::unresolved:
-        return mesh::failure::unresolved;
-    }
-    return mesh::failure::unreachable;
-  }();
-  strand_.mesh->handle_dial_failed(strand_.now, one.dial, why, one.text);
+  founding_.note_failed(dial, why == net::dial_failure::refused);
+  const mesh::failure kind = why == net::dial_failure::refused      ? mesh::failure::refused
+                             : why == net::dial_failure::timed_out  ? mesh::failure::timed_out
+                             : why == net::dial_failure::unresolved ? mesh::failure::unresolved
+                                                                    : mesh::failure::unreachable;
+  strand_.mesh->handle_dial_failed(strand_.now, dial, kind, text);
 }
 
 void core::handle_time() {
@@ -360,7 +318,7 @@ void core::end_stay(const replica::farewell_event& why) {
   broadcasts_.refuse();
   links_.send_queued(*strand_.transport);
   connections_.close_all(left);
-  streams_.end_all(left);
+  streams_.end_those(left, [](const stream_links::peer&) { return true; });
   fences_.fail(error(errc::closed, "this node has left the group"));
   changes_.fail(error(errc::closed, "this node has left the group"));
   if (!past_.to_replica.is_under_way()) past_.own.feed_rest();  // the program may stop the file next

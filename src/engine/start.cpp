@@ -1,12 +1,13 @@
 // How the strand comes up: files, identity, port.
 #include <algorithm>
 #include <filesystem>
-#include <random>
+#include <functional>
 #include <utility>
 
 #include "base/format.hpp"
 #include "base/options.hpp"
 #include "engine/core.hpp"
+#include "engine/delivery/page_out.hpp"
 #include "engine/draw_uuid.hpp"
 #include "engine/history_file/history_opening.hpp"
 #include "engine/history_file/own_history.hpp"
@@ -16,11 +17,6 @@
 
 namespace hauberk::engine {
 namespace {
-
-std::uint64_t draw_seed() {
-  std::random_device chance;
-  return static_cast<std::uint64_t>(chance()) << 32U | chance();
-}
 
 bool has_port(const std::string& address) { return !address.ends_with(":0"); }
 
@@ -39,60 +35,27 @@ void listen_on_ipv6_if_needed(settings& how) {
 
 }  // namespace
 
-core::core(settings& settings, guard& guard, strand& strand, waits& waits, submissions& submissions,
-           delivery& delivery, ticket_ends& ticket_ends, fences& fences, numbers& numbers)
-    : settings_(settings),
-      guard_(guard),
-      strand_(strand),
-      waits_(waits),
-      submissions_(submissions),
-      delivery_(delivery),
-      ticket_ends_(ticket_ends),
-      fences_(fences),
-      numbers_(numbers),
-      tuned_(settings.replication),
-      changes_(strand),
-      kept_(settings, strand,
-            [this](std::uint64_t number, base::duration took, const result<void>& how) {
-              note_recorded(number, took, how);
-            }),
-      founding_(settings, strand, [this](errc reason, const std::string& why) { give_up(reason, why); }),
-      files_(
-          settings, strand, guard, submissions, [this](std::uint64_t number) { use_certificates(number); },
-          [this](bool are_new) { anchors_.hear_of_files(are_new); }),
-      anchors_(settings, strand, guard, changes_, files_),
-      policy_(settings, strand, guard, kept_, files_,
+core::core(settings of)
+    : settings_(std::move(of)),
+      submissions_(settings_.replication.send_window_bytes,
+                   settings_.broadcast_bytes_max.value_or(settings_.replication.payload_bytes_max),
+                   pager_of(settings_)),
+      kept_(strand_, std::bind_front(&core::note_recorded, this)),
+      files_(strand_, guard_, submissions_, std::bind_front(&core::use_certificates, this),
+             [this](bool are_new) { anchors_.hear_of_files(are_new); }),
+      policy_(strand_, guard_, kept_, files_,
               {[this] { use_policies(); }, [this] { enter_policy(); },
-               [this](errc reason, const std::string& why) { give_up(reason, why); },
                [this] { return obstacle_to_durability(); }}),
-      greetings_(settings, strand, guard, submissions, roster_),
-      sending_(strand, links_, [this] { wake(); }),
-      connections_(settings, strand, guard, numbers,
-                   [this](expiry_item one) {
-                     if (!is_ended_) delivery_.stage(std::move(one));
-                   }),
-      link_log_(settings, strand, numbers),
-      reminders_(settings, strand),
-      revocations_(settings, strand, guard, links_, connections_, link_log_, changes_),
-      flapping_(settings.losses_max),
-      broadcasts_(strand, submissions, delivery, settings.replication.window_bytes),
-      streams_(
-          settings, strand, submissions, connections_, [this](item one) { offer(std::move(one)); },
-          [this](stream_links::stream_ptr to, const recovered_position& behind) {
-            past_.guests.serve(std::move(to), behind);
-          }),
-      copies_(settings, strand, waits, streams_, [this] { return past_.own.kept(); }),
-      spool_space_{settings.history_file, settings.history_bytes, settings.spool_bytes},
-      spool_(settings, strand, delivery, spool_space_,
-             [this](const error& why) { give_up(errc::bad_file, why.text); }),
-      past_{history_file(settings, strand, numbers, spool_space_),
-            history_guests(settings, strand, past_.own),
-            history_transfer(settings, strand, kept_, streams_, sink_of_replica()),
-            history_transfer(settings, strand, kept_, streams_, sink_of_file())},
-      visitors_(
-          settings, strand, guard, changes_, matrix_, report_, founding_, roster_,
-          [this](bool is_trial) { return files_.load_for_visitor(is_trial); },
-          [this] { return security_facts_of(settings_, guard_, greetings_.entry(), files_.is_watching()); }) {
+      sending_(strand_, links_, [this] { wake(); }),
+      connections_(strand_, guard_, numbers_, [this](expiry_item one) { offer(std::move(one)); }),
+      streams_(strand_, submissions_, connections_, std::bind_front(&core::offer, this),
+               [this](stream_links::stream_ptr to, const recovered_position& behind) {
+                 past_.guests.serve(std::move(to), behind);
+               }),
+      past_{history_file(strand_, numbers_, spool_space_), history_guests(strand_, past_.own),
+            history_transfer(strand_, kept_, streams_, sink_of_replica()),
+            history_transfer(strand_, kept_, streams_, sink_of_file())} {
+  strand_.give_up = std::bind_front(&core::give_up, this);
   strand_.post = [this](task one) { tell(std::move(one)); };
   strand_.post_for_commit = [this](task one) { tell(commit_step{std::move(one)}); };
 }

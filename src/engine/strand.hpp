@@ -1,12 +1,16 @@
-// What the parts of an engine share on its strand: mesh, replica, transport, and the time of the current
-// run. Other threads post their tasks to the strand through it.
+// What the parts of an engine share on its strand: settings, mesh, replica, transport, and the time of the
+// current run. Other threads post their tasks to the strand through it.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <future>
+#include <memory>
 #include <optional>
+#include <string>
 #include <utility>
 
+#include "engine/settings.hpp"
 #include "mesh/mesh.hpp"
 #include "net/transport.hpp"
 #include "net/worker.hpp"
@@ -17,11 +21,14 @@ namespace hauberk::engine {
 struct strand {
   using task = std::function<void()>;
 
+  const settings& node;
   net::worker& worker;
   /// Any thread: the task runs on the strand, in order with everything else that comes in.
-  std::function<void(task)> post;
+  std::function<void(task)> post{};
   /// The same for a step of a commit, which gives no cause for housekeeping.
   std::function<void(task)> post_for_commit{};
+  /// On the strand: ends this node's stay in its group, with this farewell.
+  std::function<void(errc reason, const std::string& why)> give_up{};
 
   // From the engine's start on.
   std::optional<mesh::mesh> mesh{};
@@ -41,6 +48,25 @@ struct strand {
       post([then, made = work()]() mutable { then(std::move(made)); });
     });
   }
+
+  /// Any other thread: `question` runs on the strand.
+  template <typename Question>
+  auto answer_to(Question question) {
+    const auto asked = std::make_shared<std::promise<decltype(question())>>();
+    auto answer = asked->get_future();
+    post([asked, question] { asked->set_value(question()); });
+    return answer;
+  }
+};
+
+/// The base of the parts that go by the node's settings and work on its strand.
+class engine_part {
+ public:
+  explicit engine_part(strand& strand) : settings_(strand.node), strand_(strand) {}
+
+ protected:
+  const settings& settings_;
+  strand& strand_;
 };
 
 }  // namespace hauberk::engine

@@ -93,9 +93,9 @@ void core::enter_policy() {
   streams_.use(now->compression);
   use_policies();
   strand_.transport->review();
-  streams_.end_others(
-      now->policy_digest,
-      error(errc::closed, "the group's policy has changed: open another stream and continue there"));
+  streams_.end_those(
+      error(errc::closed, "the group's policy has changed: open another stream and continue there"),
+      [&](const stream_links::peer& with) { return with.policy != now->policy_digest; });
   visitors_.note_policy();
 }
 

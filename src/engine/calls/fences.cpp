@@ -1,7 +1,6 @@
 // One fence: answered by a lease, or asked for and answered by the replica.
 #include "engine/calls/fences.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace hauberk::engine {

@@ -11,11 +11,10 @@
 
 namespace hauberk::engine {
 
-class anchor_proposals {
+class anchor_proposals : engine_part {
  public:
-  anchor_proposals(const settings& settings, strand& strand, guard& guard, changes& changes,
-                   certificate_files& files)
-      : settings_(settings), strand_(strand), guard_(guard), changes_(changes), files_(files) {}
+  anchor_proposals(strand& strand, guard& guard, changes& changes, certificate_files& files)
+      : engine_part(strand), guard_(guard), changes_(changes), files_(files) {}
 
   /// A link did not come up, or ended, since one side does not accept the other's certificate or policy.
   /// Perhaps the files that this node has by now are the ones that go with it.
@@ -33,8 +32,6 @@ class anchor_proposals {
  private:
   void hear(const result<std::string>& answer);
 
-  const settings& settings_;
-  strand& strand_;
   guard& guard_;
   changes& changes_;
   certificate_files& files_;

@@ -6,24 +6,57 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "engine/broadcasts/submissions.hpp"
-#include "engine/certificates/file_record.hpp"
 #include "engine/certificates/guard.hpp"
 #include "engine/certificates/watch.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class certificate_files {
+/// What came of the last loads: how the files looked when they were loaded, and whether a load has failed
+/// since. For any thread.
+class file_record {
+ public:
+  /// All was good; `look` as `state_of` saw the files before they were read.
+  void note_loaded(std::string look) {
+    const std::lock_guard hold(mutex_);
+    look_ = std::move(look);
+    trouble_.reset();
+  }
+  /// True when that is news: somebody has asked for this load, or the trouble is another one.
+  bool note_failed(std::string why, bool is_asked) {
+    std::erase_if(why, [](char one) { return one >= '0' && one <= '9'; });
+    const std::lock_guard hold(mutex_);
+    return std::exchange(trouble_, why) != why || is_asked;
+  }
+  /// The last load failed.
+  [[nodiscard]] bool is_owed() const {
+    const std::lock_guard hold(mutex_);
+    return trouble_.has_value();
+  }
+  /// As it was at the last load that did not; empty before the first.
+  [[nodiscard]] std::string look() const {
+    const std::lock_guard hold(mutex_);
+    return look_;
+  }
+
+ private:
+  mutable std::mutex mutex_;
+  std::string look_;
+  std::optional<std::string> trouble_;  // without its numbers: a clock in it goes on
+};
+
+class certificate_files : engine_part {
  public:
   /// Both are called on the strand: `loaded` when certificates are in force that were loaded again, `looked`
   /// when the files were looked at without anybody's asking, with whether they were loaded.
-  certificate_files(const settings& settings, strand& strand, guard& guard, const submissions& submissions,
+  certificate_files(strand& strand, guard& guard, const submissions& submissions,
                     std::function<void(std::uint64_t number)> loaded, std::function<void(bool)> looked)
-      : settings_(settings),
-        strand_(strand),
+      : engine_part(strand),
         guard_(guard),
         submissions_(submissions),
         loaded_(std::move(loaded)),
@@ -58,8 +91,6 @@ class certificate_files {
   void note_refused(std::int64_t begins);
   [[nodiscard]] std::unique_ptr<file_watch> make_watch(std::string seen = {});
 
-  const settings& settings_;
-  strand& strand_;
   guard& guard_;
   const submissions& submissions_;
   const std::function<void(std::uint64_t)> loaded_;

@@ -16,12 +16,11 @@
 
 namespace hauberk::engine {
 
-class revocations {
+class revocations : engine_part {
  public:
-  revocations(const settings& settings, strand& strand, guard& guard, const links& links,
-              const connections& connections, link_log& link_log, changes& changes)
-      : settings_(settings),
-        strand_(strand),
+  revocations(strand& strand, guard& guard, const links& links, const connections& connections,
+              link_log& link_log, changes& changes)
+      : engine_part(strand),
         guard_(guard),
         links_(links),
         connections_(connections),
@@ -50,8 +49,6 @@ class revocations {
   void tell_revoked();
   void evict_revoked();
 
-  const settings& settings_;
-  strand& strand_;
   guard& guard_;
   const links& links_;
   const connections& connections_;

@@ -195,7 +195,7 @@ void delivery_spool::handle_read(result<batch> events) {
                                   "; this member has left the group, since it has lost events that its "
                                   "application has not taken: check the disk, and restart it");
     thread_->run([this] { file_.release(history::spool::everything); });
-    return give_up_(*failure_);
+    return strand_.give_up(errc::bad_file, failure_->text);
   }
   for (item& one : events->items) {
     if (std::holds_alternative<message_item>(one)) continue;

@@ -7,7 +7,6 @@
 #include <atomic>
 #include <cstdint>
 #include <deque>
-#include <functional>
 #include <optional>
 #include <string>
 
@@ -15,22 +14,15 @@
 #include "engine/delivery/page_out.hpp"
 #include "engine/delivery/spool_file.hpp"
 #include "engine/delivery/spooled_batches.hpp"
-#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
 /// For the strand. The file has a thread of its own, from the first write on.
-class delivery_spool {
+class delivery_spool : engine_part {
  public:
-  /// `give_up`: events are lost, and this member has to end.
-  delivery_spool(const settings& settings, strand& strand, delivery& delivery, spool_space& space,
-                 std::function<void(const error&)> give_up)
-      : settings_(settings),
-        strand_(strand),
-        delivery_(delivery),
-        give_up_(std::move(give_up)),
-        file_(space) {}
+  delivery_spool(strand& strand, delivery& delivery, spool_space& space)
+      : engine_part(strand), delivery_(delivery), file_(space) {}
 
   /// Once the strand has ended.
   void stop() {
@@ -72,10 +64,7 @@ class delivery_spool {
   void handle_read(result<batch> events);
   void note_full(const std::string& why);
 
-  const settings& settings_;
-  strand& strand_;
   delivery& delivery_;
-  const std::function<void(const error&)> give_up_;
 
   bool is_desynced_ = false, is_reforming_ = false;
   replica::flow_policy policy_ = replica::flow_policy::throttle;

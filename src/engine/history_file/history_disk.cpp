@@ -15,13 +15,13 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
-#include <random>
 #include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include "base/assert.hpp"
+#include "engine/draw_uuid.hpp"
 #include "history/ring.hpp"
 #include "tls/files/folder.hpp"
 #include "tls/files/whole_io.hpp"
@@ -38,6 +38,11 @@ constexpr std::array<std::size_t, 2> key_slots_at{512, 1024};
 constexpr unsigned exponent_least = 16, exponent_most = 40;
 constexpr std::uint64_t looks_after =
     4U << 20U;  ///< bytes that the file grows by between two looks at its volume
+
+error trouble_with(const std::string& path, const char* doing) {
+  return {errc::bad_file,
+          "cannot " + std::string(doing) + " the history file " + path + ": " + std::strerror(errno)};
+}
 
 bool is_of(std::string_view version, const std::string& page) {
   return page.starts_with(std::string(kind).append(version));
@@ -64,9 +69,7 @@ result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path
   net::parent_only mark;
   const int file = mark.open(
       [&] { return ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600); });
-  if (file < 0)
-    return error(errc::bad_file,
-                 "cannot open the history file " + path + ": " + std::string(std::strerror(errno)));
+  if (file < 0) return trouble_with(path, "open");
   std::unique_ptr<history_disk> made(new history_disk(file, path));
   made->mark_ = std::move(mark);
   if (::flock(file, LOCK_EX | LOCK_NB) != 0)
@@ -80,9 +83,7 @@ result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path
 
 result<std::unique_ptr<history_disk>> history_disk::open_to_read(const std::string& path) {
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-  if (file < 0)
-    return error(errc::bad_file,
-                 "cannot open the history file " + path + ": " + std::string(std::strerror(errno)));
+  if (file < 0) return trouble_with(path, "open");
   std::unique_ptr<history_disk> made(new history_disk(file, path));
   made->is_to_read_ = true;
   made->is_in_use_ = ::flock(file, LOCK_SH | LOCK_NB) != 0;
@@ -270,10 +271,7 @@ result<void> history_disk::sync_folder() const {
   return trouble("sync the folder of");
 }
 
-std::uint64_t history_disk::seed() {
-  std::random_device source;
-  return std::uint64_t{source()} << 32U | source();
-}
+std::uint64_t history_disk::seed() { return draw_seed(); }
 
 result<std::uint64_t> history_disk::room(std::uint64_t spared) const {
   struct statvfs volume {};
@@ -381,9 +379,6 @@ bool history_disk::put_back() {
   return is_back;
 }
 
-error history_disk::trouble(const char* doing) const {
-  return {errc::bad_file,
-          "cannot " + std::string(doing) + " the history file " + path_ + ": " + std::strerror(errno)};
-}
+error history_disk::trouble(const char* doing) const { return trouble_with(path_, doing); }
 
 }  // namespace hauberk::engine

@@ -193,7 +193,7 @@ bool history_file::is_behind() const { return waiting_bytes_ > waiting_bytes_max
 
 void history_file::feed() {
   if (is_keeper()) {
-    if (writer_.is_open() && gap_ == gap::none) (void)take_as_keeper();
+    if (writer_.is_open() && gap_ == gap::none) take_as_keeper();
     return;
   }
   const std::uint64_t enough = history_batch_bytes(settings_);

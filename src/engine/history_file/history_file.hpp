@@ -14,7 +14,6 @@
 
 #include "engine/history_file/history_writer.hpp"
 #include "engine/history_file/past_source.hpp"
-#include "engine/settings.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
 #include "history/ring.hpp"
@@ -37,10 +36,10 @@ class history_range {
   std::optional<history::ring::cursor> from_;
 };
 
-class history_file {
+class history_file : engine_part {
  public:
-  history_file(const settings& settings, strand& strand, numbers& numbers, spool_space& space)
-      : settings_(settings), strand_(strand), numbers_(numbers), writer_(settings, space) {}
+  history_file(strand& strand, numbers& numbers, spool_space& space)
+      : engine_part(strand), numbers_(numbers), writer_(settings_, space) {}
 
   /// Before the replica begins: whether it can be used. `decided`: the newest view that this node knew to be
   /// committed, if any. For `end` and the next, see `history_writer::open`.
@@ -184,7 +183,7 @@ class history_file {
   void add(batch& to, replica::past what);
   void hand_over(batch what);
   void note_age();
-  bool take_as_keeper();
+  void take_as_keeper();
   void follow_as_keeper(const replica::view& by);
   [[nodiscard]] recovered_position start_of_copy() const;
   void begin_work();
@@ -196,8 +195,6 @@ class history_file {
   // Its thread.
   void report(std::uint64_t answers, base::duration took);
 
-  const settings& settings_;
-  strand& strand_;
   numbers& numbers_;
 
   std::optional<net::worker> thread_;

@@ -10,16 +10,14 @@
 #include <vector>
 
 #include "engine/history_file/history_file.hpp"
-#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 #include "engine/streams/stream_links.hpp"
 
 namespace hauberk::engine {
 
-class history_guests {
+class history_guests : engine_part {
  public:
-  history_guests(const settings& settings, strand& strand, history_file& file)
-      : settings_(settings), strand_(strand), file_(file) {}
+  history_guests(strand& strand, history_file& file) : engine_part(strand), file_(file) {}
 
   /// The strand: brings what follows `behind`, or refuses the stream with the reason.
   void serve(stream_links::stream_ptr to, const recovered_position& behind);
@@ -65,8 +63,6 @@ class history_guests {
   [[nodiscard]] static bool take_record(guest& one, const history::ring* all);
   static void end_stream(guest& one);
 
-  const settings& settings_;
-  strand& strand_;
   history_file& file_;
   std::vector<std::weak_ptr<guest>> guests_;
   std::map<std::string, claim> claims_;

@@ -43,9 +43,9 @@ void history_file::begin_copy(const replica::copy_file& what) {
   hand_over({.by = what.by, .may_have_tail = what.may_have_tail});
 }
 
-bool history_file::take_as_keeper() {
+void history_file::take_as_keeper() {
   const replica::view_ptr by = work_.count == 0 ? strand_.replica->view_for_file() : nullptr;
-  if (!by || kept_.id.is_nil()) return false;
+  if (!by || kept_.id.is_nil()) return;
   const replica::status now = strand_.replica->current();
   writer_.note_delivered(settings_.arbitrator
                              ? std::min(now.delivered, strand_.replica->safe_without_arbitrators())
@@ -67,9 +67,8 @@ bool history_file::take_as_keeper() {
       kept_.end.history == by->history && now.view_at != 0 && now.view_at <= kept_.end.position;
   const bool lacks_mark = kept_.marks.empty() && has_that_view && kept_.promised <= by->keepers.era;
   const bool lacks_note = kept_.lacks_note(std::min(now.released, compared.agreed));
-  if (made.records.empty() && !is_cut && !lacks_mark && !lacks_note) return false;
+  if (made.records.empty() && !is_cut && !lacks_mark && !lacks_note) return;
   hand_over(std::move(made));
-  return true;
 }
 
 void history_file::follow_as_keeper(const replica::view& by) {

@@ -24,48 +24,44 @@ constexpr auto record_patience = 10min;
 constexpr std::size_t portion_bytes = 1U << 20U;
 
 /// Another member, over a stream.
-class member_source final : public past_source {
+class member_source final : public past_source, public std::enable_shared_from_this<member_source> {
  public:
   member_source(net::worker& worker, stream_links::stream_ptr from, base::pager page_out)
-      : worker_(worker), from_(std::make_shared<reading>(std::move(from), std::move(page_out))) {}
+      : worker_(worker),
+        stream_(std::move(from)),
+        reader_(base::limits::payload_bytes_max, std::move(page_out)) {}
 
-  [[nodiscard]] std::string name() const override { return from_->stream->peer(); }
-  [[nodiscard]] recovered_position brings() const override { return from_->stream->brings(); }
+  [[nodiscard]] std::string name() const override { return stream_->peer(); }
+  [[nodiscard]] recovered_position brings() const override { return stream_->brings(); }
   void read(std::function<void(portion)> then) override {
-    from_->stream->call_when(byte_stream::wait::read, [&worker = worker_, one = from_, then] {
-      worker.run([one, then] { then(one->take()); });
+    stream_->call_when(byte_stream::wait::read, [self = shared_from_this(), then] {
+      self->worker_.run([self, then] { then(self->take()); });
     });
   }
-  void close(const std::string& why) override { from_->stream->close(why); }
+  void close(const std::string& why) override { stream_->close(why); }
 
  private:
-  struct reading {
-    reading(stream_links::stream_ptr from, base::pager page_out)
-        : stream(std::move(from)), reader(base::limits::payload_bytes_max, std::move(page_out)) {}
-    portion take();
-    void parse(portion& into);
-
-    stream_links::stream_ptr stream;
-    history::past_reader reader;  ///< of the worker's thread
-  };
+  portion take();
+  void parse(portion& into);
 
   net::worker& worker_;
-  const std::shared_ptr<reading> from_;
+  const stream_links::stream_ptr stream_;
+  history::past_reader reader_;  ///< of the worker's thread
 };
 
 /// There is something to read, or an end.
-past_source::portion member_source::reading::take() {
+past_source::portion member_source::take() {
   portion made;
   for (std::size_t bytes = 0; bytes < portion_bytes && !made.why;) {
-    const std::span<std::byte> space = reader.space();
-    const auto count = stream->read(space, std::chrono::milliseconds(0));
+    const std::span<std::byte> space = reader_.space();
+    const auto count = stream_->read(space, std::chrono::milliseconds(0));
     if (!count) {
       // A later read may only have found nothing. If the stream has ended, the next turn says so.
       if (bytes == 0) made.why = count.error();
       break;
     }
     made.is_last = *count == 0;
-    reader.filled(*count);
+    reader_.filled(*count);
     parse(made);
     if (*count < space.size()) break;
     bytes += *count;
@@ -73,9 +69,9 @@ past_source::portion member_source::reading::take() {
   return made;
 }
 
-void member_source::reading::parse(portion& into) {
+void member_source::parse(portion& into) {
   for (;;) {
-    auto record = reader.next();
+    auto record = reader_.next();
     if (!record) into.why = record.error();
     if (!record || !*record) return;
     into.records.push_back(std::move(**record));
@@ -178,20 +174,20 @@ void history_transfer::ask_next() {
   left_.pop_back();
   const std::string_view purpose =
       copied_from_.empty() ? stream_links::for_past : stream_links::for_file_copy;
-  streams_.ask_past(
-      name, asked_, purpose, [this, turn = turn_](const result<stream_links::stream_ptr>& answer) {
-        if (!answer) settings_.log(base::level::debug, answer.error().text);
-        const bool brings = answer && !(*answer)->brings().history.is_nil();
-        const bool has_none = !answer && answer.error().code == errc::refused;
-        strand_.post(
-            [this, turn, has_none,
-             from = brings ? std::make_shared<member_source>(strand_.worker, *answer, pager_of(settings_))
-                           : nullptr] {
-              if (turn != turn_ || strand_.is_out) return;
-              may_change_ = may_change_ || (!from && !has_none);
-              hear(from);
-            });
-      });
+  const auto take_answer = [this, turn = turn_](const result<stream_links::stream_ptr>& answer) {
+    if (!answer) settings_.log(base::level::debug, answer.error().text);
+    const bool brings = answer && !(*answer)->brings().history.is_nil();
+    const bool has_none = !answer && answer.error().code == errc::refused;
+    strand_.post([this, turn, has_none,
+                  from = brings
+                             ? std::make_shared<member_source>(strand_.worker, *answer, pager_of(settings_))
+                             : nullptr] {
+      if (turn != turn_ || strand_.is_out) return;
+      may_change_ = may_change_ || (!from && !has_none);
+      hear(from);
+    });
+  };
+  streams_.open(name, std::string(purpose), 10s, {.asks_past = asked_}, take_answer);
 }
 
 void history_transfer::hear(past_source_ptr answer) {

@@ -9,18 +9,16 @@
 #include <vector>
 
 #include "engine/history_file/past_source.hpp"
-#include "engine/settings.hpp"
 #include "engine/state_file/kept_state.hpp"
 #include "engine/strand.hpp"
 #include "engine/streams/stream_links.hpp"
 
 namespace hauberk::engine {
 
-class history_transfer {
+class history_transfer : engine_part {
  public:
-  history_transfer(const settings& settings, strand& strand, const kept_state& kept, stream_links& streams,
-                   past_sink to)
-      : settings_(settings), strand_(strand), kept_(kept), streams_(streams), to_(std::move(to)) {}
+  history_transfer(strand& strand, const kept_state& kept, stream_links& streams, past_sink to)
+      : engine_part(strand), kept_(kept), streams_(streams), to_(std::move(to)) {}
 
   /// What follows `behind`. Asks first for what follows `rather`. If that is further, `own` has what lies
   /// between; if it is earlier, this node's file lacks it. The `leader` is asked last in its segment.
@@ -60,8 +58,6 @@ class history_transfer {
   void finish_source();
   void end();
 
-  const settings& settings_;
-  strand& strand_;
   const kept_state& kept_;
   stream_links& streams_;
   const past_sink to_;

@@ -16,12 +16,11 @@
 
 namespace hauberk::engine {
 
-class connections {
+class connections : engine_part {
  public:
   /// `tell` takes what the application should hear.
-  connections(const settings& settings, strand& strand, const guard& guard, numbers& numbers,
-              std::function<void(expiry_item)> tell)
-      : settings_(settings), strand_(strand), guard_(guard), numbers_(numbers), tell_(std::move(tell)) {}
+  connections(strand& strand, const guard& guard, numbers& numbers, std::function<void(expiry_item)> tell)
+      : engine_part(strand), guard_(guard), numbers_(numbers), tell_(std::move(tell)) {}
 
   void add(net::connection_id id) { up_.insert(id); }
   void remove(net::connection_id id) {
@@ -53,8 +52,6 @@ class connections {
  private:
   void look();
 
-  const settings& settings_;
-  strand& strand_;
   const guard& guard_;
   numbers& numbers_;
   const std::function<void(expiry_item)> tell_;

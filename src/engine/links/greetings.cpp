@@ -30,10 +30,8 @@ link::settings::opinion permission_of(const std::string& here, std::shared_ptr<c
 
 // An address of port 0 means the port that the system chose.
 std::string own_address(const settings& of, std::uint16_t port) {
-  const std::string& address = of.address;
-  const std::size_t colon = address.rfind(':');
-  if (colon == std::string::npos || address.substr(colon) != ":0") return address;
-  return address.substr(0, colon + 1) + std::to_string(port);
+  if (!of.address.ends_with(":0")) return of.address;
+  return of.address.substr(0, of.address.size() - 1) + std::to_string(port);
 }
 
 link::face greetings::face_of(const protection& by) const {

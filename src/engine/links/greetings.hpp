@@ -17,16 +17,14 @@ namespace hauberk::engine {
 /// What others dial, `port` being the one that is listened on.
 [[nodiscard]] std::string own_address(const settings& settings, std::uint16_t port);
 
-class greetings {
+class greetings : engine_part {
  public:
-  greetings(const settings& settings, const strand& strand, const guard& guard,
-            const submissions& submissions, const roster& roster)
-      : settings_(settings),
-        strand_(strand),
+  greetings(strand& strand, const guard& guard, const submissions& submissions, const roster& roster)
+      : engine_part(strand),
         guard_(guard),
         submissions_(submissions),
         roster_(roster),
-        entry_(settings.entry) {}
+        entry_(settings_.entry) {}
 
   [[nodiscard]] link::settings make() const;
   /// See `engine::set_entry`.
@@ -36,8 +34,6 @@ class greetings {
  private:
   [[nodiscard]] link::face face_of(const protection& by) const;
 
-  const settings& settings_;
-  const strand& strand_;
   const guard& guard_;
   const submissions& submissions_;
   const roster& roster_;

@@ -2,19 +2,45 @@
 // is a limit: they must not fill the disk. For the strand only.
 #pragma once
 
+#include <initializer_list>
 #include <string>
+#include <utility>
 
 #include "base/hourly.hpp"
-#include "engine/links/log_limiter.hpp"
+#include "base/log.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class link_log {
+/// A few lines in each period are written as they come, and the rest is counted.
+class log_limiter {
  public:
-  link_log(const settings& settings, const strand& strand, numbers& numbers)
-      : settings_(settings), strand_(strand), numbers_(numbers) {}
+  static constexpr unsigned lines_max = 10;
+  static constexpr base::duration period = std::chrono::seconds(10);
+
+  /// `what` follows a number in the line that counts: "links did not come up".
+  explicit log_limiter(std::string what) : what_(std::move(what)) {}
+
+  void say(base::time_point now, const base::logger& log, base::level level, const std::string& line,
+           std::initializer_list<log_field> fields = {}) {
+    if (now - since_ >= period) {
+      if (said_ > lines_max) log(base::level::warning, std::to_string(said_ - lines_max) + " more " + what_);
+      since_ = now;
+      said_ = 0;
+    }
+    if (++said_ <= lines_max) log(level, line, fields);
+  }
+
+ private:
+  std::string what_;
+  base::time_point since_{};
+  unsigned said_ = 0;
+};
+
+class link_log : engine_part {
+ public:
+  link_log(strand& strand, numbers& numbers) : engine_part(strand), numbers_(numbers) {}
 
   /// A wrong of a peer.
   void say(const std::string& line) {
@@ -31,8 +57,6 @@ class link_log {
   void say(log_limiter& limit, base::level level, const std::string& begin, const link::down& end,
            const std::string& times = {});
 
-  const settings& settings_;
-  const strand& strand_;
   numbers& numbers_;
   log_limiter door_lines_{"links did not come up"};
   log_limiter peer_lines_{"lines about faulty peers are left out"};

@@ -4,6 +4,7 @@
 
 #include "base/limits.hpp"
 #include "engine/calls/members.hpp"
+#include "engine/status/security_facts.hpp"
 #include "link/greeting.hpp"
 
 namespace hauberk::engine {
@@ -48,8 +49,7 @@ void visitors::hear(net::connection_id id, visitor& who, const wire::message& sa
         id, error(errc::refused, "a hauberk command sends one request, and nothing else"));
   who.has_asked = true;
   if (wanted->asks_links && wanted->options == wire::settings_wanted) return tell_settings(id);
-  if (wanted->asks_links && wanted->options == wire::node_report_wanted)
-    strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(report_.make())), 0}});
+  if (wanted->asks_links && wanted->options == wire::node_report_wanted) say(id, report_.make());
   if (wanted->asks_links) return tell_matrix(id);
   if (!who.change_refusal.empty()) return answer(id, error(errc::refused, who.change_refusal));
   if (wanted->reloads) return load_files(id, who, wanted->is_trial);
@@ -65,7 +65,7 @@ void visitors::load_files(net::connection_id id, const visitor& who, bool is_tri
   settings_.log(base::level::info, "the hauberk command of " + who.name + " asks " +
                                        (is_trial ? "whether the certificate files could be loaded again"
                                                  : "to load the certificate files again"));
-  strand_.work_beside([this, is_trial] { return load_(is_trial); },
+  strand_.work_beside([this, is_trial] { return files_.load_for_visitor(is_trial); },
                       [this, id](const result<std::string>& done) { answer(id, done); });
 }
 
@@ -126,11 +126,14 @@ void visitors::ask_group(net::connection_id id, const changes::maker_t& make) {
 }
 
 void visitors::tell_settings(net::connection_id id) {
-  strand_.work_beside(facts_, [this, id](const security_facts& facts) {
+  const auto look = [this] {
+    return security_facts_of(settings_, guard_, greetings_.entry(), files_.is_watching());
+  };
+  strand_.work_beside(look, [this, id](const security_facts& facts) {
     if (!all_.contains(id)) return;  // it has gone
     wire::node_report made = report_.make();
     for (const auto& [key, value] : facts) made.settings.push_back({key, value});
-    strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(std::move(made))), 0}});
+    say(id, std::move(made));
     tell_matrix(id);
   });
 }
@@ -192,8 +195,8 @@ void visitors::answer(net::connection_id id, const result<std::string>& what) {
   say(id, std::move(said));
 }
 
-void visitors::say(net::connection_id id, mesh::visitor_answer&& said) {
-  strand_.transport->send(id, {net::outgoing{wire::encode(wire::message(std::move(said))), 0}});
+void visitors::say(net::connection_id id, const wire::message& said) {
+  strand_.transport->send(id, {net::outgoing{wire::encode(said), 0}});
 }
 
 }  // namespace hauberk::engine

@@ -2,42 +2,36 @@
 // know of them. Each may look, but only one that the roster knows may change anything. For the strand only.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <string>
 #include <vector>
 
 #include "engine/calls/changes.hpp"
+#include "engine/certificates/certificate_files.hpp"
 #include "engine/certificates/guard.hpp"
 #include "engine/founding.hpp"
 #include "engine/inbox.hpp"
+#include "engine/links/greetings.hpp"
 #include "engine/links/roster.hpp"
 #include "engine/status/matrix.hpp"
-#include "engine/status/security_facts.hpp"
 #include "engine/status/self_report.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class visitors {
+class visitors : engine_part {
  public:
-  /// Loads the certificate files again, or tries to, on the worker's thread; the answer is for people.
-  using loader = std::function<result<std::string>(bool is_trial)>;
-  /// On that thread, too.
-  using fact_source = std::function<security_facts()>;
-
-  visitors(const settings& settings, strand& strand, guard& guard, changes& changes, matrix& matrix,
-           const self_report& report, const founding& start, roster& roster, loader load, fact_source facts)
-      : settings_(settings),
-        strand_(strand),
+  visitors(strand& strand, guard& guard, changes& changes, matrix& matrix, const self_report& report,
+           const founding& start, roster& roster, certificate_files& files, const greetings& greetings)
+      : engine_part(strand),
         guard_(guard),
         changes_(changes),
         matrix_(matrix),
         report_(report),
         start_(start),
         roster_(roster),
-        load_(std::move(load)),
-        facts_(std::move(facts)) {}
+        files_(files),
+        greetings_(greetings) {}
 
   void welcome(const link_up& one);
   /// False: this is no visitor's link.
@@ -66,18 +60,16 @@ class visitors {
   void tell_settings(net::connection_id id);
   void tell_matrix(net::connection_id id);
   void answer(net::connection_id id, const result<std::string>& what);
-  void say(net::connection_id id, mesh::visitor_answer&& said);
+  void say(net::connection_id id, const wire::message& said);
 
-  const settings& settings_;
-  strand& strand_;
   guard& guard_;
   changes& changes_;
   matrix& matrix_;
   const self_report& report_;
   const founding& start_;
   roster& roster_;
-  const loader load_;
-  const fact_source facts_;
+  certificate_files& files_;
+  const greetings& greetings_;
   std::map<net::connection_id, visitor> all_;
 };
 

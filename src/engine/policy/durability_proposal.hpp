@@ -7,16 +7,14 @@
 #include <string>
 
 #include "engine/calls/changes.hpp"
-#include "engine/settings.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class durability_proposal {
+class durability_proposal : engine_part {
  public:
-  durability_proposal(const settings& settings, strand& strand, changes& changes)
-      : settings_(settings), strand_(strand), changes_(changes) {}
+  durability_proposal(strand& strand, changes& changes) : engine_part(strand), changes_(changes) {}
 
   /// With what the state file says of the group.
   void begin(const replica::record& known);
@@ -32,8 +30,6 @@ class durability_proposal {
   [[nodiscard]] bool is_wanted_by_others(const replica::view& now, const link_knowledge& reports) const;
   void propose(const replica::view& now);
 
-  const settings& settings_;
-  strand& strand_;
   changes& changes_;
 
   std::set<std::string> absent_;  // former members that are not evicted

@@ -75,7 +75,7 @@ void policy_steps::hear_loaded(std::uint64_t prepared_in, result<void> done) {
   const bool is_preparing = prepared_in != 0;
   if (!done) done = error(done.error().code, guard_.with_names(done.error().text));
   if (!done && !is_preparing)
-    return then_.give_up(
+    return strand_.give_up(
         errc::bad_file,
         "this node cannot carry out the policy that the group has agreed on: " + done.error().text);
   if (!done) {

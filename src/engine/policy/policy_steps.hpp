@@ -23,24 +23,17 @@ namespace hauberk::engine {
 result<protection_ptr> load_known(guard& by, const std::string& known, const std::string& before,
                                   const std::string& stated);
 
-class policy_steps {
+class policy_steps : engine_part {
  public:
   /// What the engine does.
   struct actions {
     std::function<void()> use_policies;  ///< what is in force or prepared is something else now
     std::function<void()> enter_policy;  ///< the same, and it is another policy that is in force
-    std::function<void(errc reason, const std::string& why)> give_up;
     std::function<std::string()> obstacle_to_durability;
   };
 
-  policy_steps(const settings& settings, strand& strand, guard& guard, kept_state& kept,
-               certificate_files& files, actions then)
-      : settings_(settings),
-        strand_(strand),
-        guard_(guard),
-        kept_(kept),
-        files_(files),
-        then_(std::move(then)) {}
+  policy_steps(strand& strand, guard& guard, kept_state& kept, certificate_files& files, actions then)
+      : engine_part(strand), guard_(guard), kept_(kept), files_(files), then_(std::move(then)) {}
 
   /// Before the node starts: chooses the policy that it begins with, and notes it in `who`
   /// (policy_start.cpp). Errors: what keeps it from going on with the group's.
@@ -77,8 +70,6 @@ class policy_steps {
   void enter();
   void follow_anchors();
 
-  const settings& settings_;
-  strand& strand_;
   guard& guard_;
   kept_state& kept_;
   certificate_files& files_;

@@ -6,15 +6,14 @@
 #include <string>
 
 #include "engine/calls/changes.hpp"
-#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class timing_proposal {
+class timing_proposal : engine_part {
  public:
-  timing_proposal(const settings& settings, strand& strand, changes& changes)
-      : settings_(settings), strand_(strand), changes_(changes), is_open_(settings.follows_timing) {}
+  timing_proposal(strand& strand, changes& changes)
+      : engine_part(strand), changes_(changes), is_open_(settings_.follows_timing) {}
 
   /// In each run. `is_edited`: see `policy_steps::is_timing_edited`.
   void ask(bool is_edited);
@@ -26,8 +25,6 @@ class timing_proposal {
   void hear(const result<std::string>& answer);
   [[nodiscard]] std::string statement() const;
 
-  const settings& settings_;
-  strand& strand_;
   changes& changes_;
 
   bool is_open_;  // neither settled nor on its way

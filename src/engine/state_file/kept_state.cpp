@@ -5,6 +5,10 @@
 
 namespace hauberk::engine {
 
+kept_state::~kept_state() {
+  if (const auto rest = take_next()) (void)file_->save(rest->what);
+}
+
 result<void> kept_state::open() {
   if (settings_.state_dir.empty()) {
     settings_.log(base::level::info,
@@ -28,9 +32,7 @@ result<void> kept_state::open() {
       history_file_ = std::filesystem::proximate(settings_.history_file, settings_.state_dir, unknown);
     begun_with_ = saved_.known;
     has_crashed_ = !saved_.known.is_empty() && saved_.left_at.history.is_nil();
-    writer_.emplace(std::move(file), strand_.worker, [this](std::uint64_t number, const result<void>& how) {
-      strand_.post([this, number, how] { handle_saved(number, how); });
-    });
+    file_.emplace(std::move(file));
   }
   last_message_ = settings_.recovered ? settings_.recovered->position : saved_.last_message;
   return {};
@@ -86,9 +88,38 @@ void kept_state::save_views(replica::persist what, const guard& by) {
   newest_ = what.number;
   writes_.push_back({newest_, net::transport::now()});
   if (what.is_awaited)
-    handle_saved(newest_, writer_->save_now(saved_));
+    handle_saved(newest_, save_now());
   else
-    writer_->save(newest_, saved_);
+    save_soon();
+}
+
+void kept_state::save_soon() {
+  {
+    const std::lock_guard hold(queue_);
+    next_ = {newest_, saved_};
+  }
+  strand_.worker.run([this] { write_next(); });
+}
+
+result<void> kept_state::save_now() {
+  const std::lock_guard hold(disk_);
+  (void)take_next();  // it is older
+  return file_->save(saved_);
+}
+
+std::optional<kept_state::save_of> kept_state::take_next() {
+  const std::lock_guard hold(queue_);
+  return std::exchange(next_, std::nullopt);
+}
+
+// On the worker's thread. Taken only when the disk is free: else something newer could be there before it.
+void kept_state::write_next() {
+  std::unique_lock hold(disk_);
+  const auto next = take_next();
+  if (!next) return;
+  const auto how = file_->save(next->what);
+  hold.unlock();
+  strand_.post([this, number = next->number, how] { handle_saved(number, how); });
 }
 
 void kept_state::handle_saved(std::uint64_t number, const result<void>& how) {
@@ -120,12 +151,12 @@ void kept_state::keep_anchors(const guard& by) {
 void kept_state::save_anchors(const guard& by) {
   const auto before = std::pair(saved_.anchors, saved_.dropped);
   keep_anchors(by);
-  if (writer_ && before != std::pair(saved_.anchors, saved_.dropped)) writer_->save(newest_, saved_);
+  if (file_ && before != std::pair(saved_.anchors, saved_.dropped)) save_soon();
 }
 
 // Before the first view there is nothing to write: that view's record has it.
 void kept_state::save_keeps_position() {
-  if (!std::exchange(saved_.keeps_position, true) && writer_ && newest_ != 0) writer_->save(newest_, saved_);
+  if (!std::exchange(saved_.keeps_position, true) && file_ && newest_ != 0) save_soon();
 }
 
 // After a clean leave the file's own position is worth something; the last one of all with data may start the
@@ -133,7 +164,7 @@ void kept_state::save_keeps_position() {
 result<void> kept_state::save_departure(const uuid& process, const recovered_position& delivered,
                                         position_t applied) {
   const replica::record& known = saved_.known;
-  if (!writer_ || known.seat().process != process) return {};
+  if (!file_ || known.seat().process != process) return {};
   note_generation();
   saved_.left_at = delivered;
   saved_.last_message = last_message_;
@@ -143,7 +174,7 @@ result<void> kept_state::save_departure(const uuid& process, const recovered_pos
   };
   saved_.is_safe = known.decided && !known.pending && known.decided->find(known.seat()) != nullptr &&
                    std::ranges::none_of(known.decided->members, is_ahead);
-  return writer_->save_now(saved_);
+  return save_now();
 }
 
 }  // namespace hauberk::engine

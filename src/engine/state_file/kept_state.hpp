@@ -1,30 +1,31 @@
 // What survives a restart, in the state file if there is one: the newest views that this node knew, and
-// what its application had when it left. For the strand only.
+// what its application had when it left. For the strand only. The worker's thread writes the file: a slow
+// disk must not hold up the strand.
 #pragma once
 
 #include <algorithm>
 #include <deque>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <utility>
 
 #include "engine/certificates/guard.hpp"
-#include "engine/settings.hpp"
-#include "engine/state_file/state_writer.hpp"
+#include "engine/state_file/state_file.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
-class kept_state {
+class kept_state : engine_part {
  public:
   /// On the strand: the records up to this number are on the disk, and the last one took so long; or why they
   /// are not.
   using recorded_t = std::function<void(std::uint64_t number, base::duration took, const result<void>& how)>;
 
-  /// `settings` and `strand` must outlive it.
-  kept_state(const settings& settings, strand& strand, recorded_t recorded)
-      : settings_(settings), strand_(strand), recorded_(std::move(recorded)) {}
+  kept_state(strand& strand, recorded_t recorded) : engine_part(strand), recorded_(std::move(recorded)) {}
+  /// Writes what still waits. The worker has stopped by then.
+  ~kept_state();
 
   /// Before anything else. Errors: bad_file.
   result<void> open();
@@ -33,8 +34,8 @@ class kept_state {
   [[nodiscard]] const replica::record& begun_with() const { return begun_with_; }
   /// By then this node was a member, and had not left.
   [[nodiscard]] bool has_crashed() const { return has_crashed_; }
-  [[nodiscard]] bool has_file() const { return writer_.has_value(); }
-  [[nodiscard]] const std::string& path() const { return writer_->path(); }
+  [[nodiscard]] bool has_file() const { return file_.has_value(); }
+  [[nodiscard]] const std::string& path() const { return file_->path(); }
 
   [[nodiscard]] startup::past past() const {
     return {saved_.known, saved_.is_safe, saved_.left_at, saved_.last_message};
@@ -78,15 +79,26 @@ class kept_state {
   }
 
  private:
+  struct save_of {
+    std::uint64_t number;
+    saved_state what;
+  };
   void forget_departure();
   void note_generation();
   void keep_anchors(const guard& by);
+  /// Of several that wait the newest alone is written: each says all that those before it say.
+  void save_soon();
+  /// On the disk when this returns. Errors: see `state_file::save`.
+  result<void> save_now();
+  [[nodiscard]] std::optional<save_of> take_next();
+  void write_next();
   void handle_saved(std::uint64_t number, const result<void>& how);
 
-  const settings& settings_;
-  strand& strand_;
   const recorded_t recorded_;
-  std::optional<state_writer> writer_;
+  std::mutex disk_;  ///< for as long as a write lasts; before `queue_`
+  std::optional<state_file> file_;
+  std::mutex queue_;
+  std::optional<save_of> next_;
   struct write {
     std::uint64_t number;
     base::time_point began;  ///< or when the one before it ended

@@ -6,17 +6,16 @@
 #include <string>
 
 #include "engine/history_file/history_transfer.hpp"
-#include "engine/settings.hpp"
 #include "engine/strand.hpp"
 #include "engine/streams/stream_links.hpp"
 
 namespace hauberk::engine {
 
-class activity {
+class activity : engine_part {
  public:
-  activity(const settings& settings, const strand& strand, const stream_links& streams,
-           const history_transfer& to_replica, const history_transfer& to_file)
-      : settings_(settings), strand_(strand), streams_(streams), to_replica_(to_replica), to_file_(to_file) {}
+  activity(strand& strand, const stream_links& streams, const history_transfer& to_replica,
+           const history_transfer& to_file)
+      : engine_part(strand), streams_(streams), to_replica_(to_replica), to_file_(to_file) {}
 
   /// Words that follow the node's name. Empty if there is no such work.
   [[nodiscard]] std::string words() const;
@@ -24,8 +23,6 @@ class activity {
   void handle_time();
 
  private:
-  const settings& settings_;
-  const strand& strand_;
   const stream_links& streams_;
   const history_transfer &to_replica_, &to_file_;
   base::time_point looks_at_{}, logs_at_ = base::never;

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "engine/certificates/guard.hpp"
-#include "engine/settings.hpp"
 #include "engine/status/latest.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/strand.hpp"
@@ -42,10 +41,9 @@ struct snapshot {
   std::uint64_t segment = 0, cross_segment_bytes = 0, round_trip_max_ns = 0;
 };
 
-class numbers {
+class numbers : engine_part {
  public:
-  numbers(const settings& settings, const strand& strand, const guard& guard)
-      : settings_(settings), strand_(strand), guard_(guard) {}
+  numbers(strand& strand, const guard& guard) : engine_part(strand), guard_(guard) {}
 
   // Any thread. These never wait for another thread: monitors call them, and some give up soon.
 
@@ -79,8 +77,6 @@ class numbers {
   void count_waiting(const replica::status& before);
   void tell_awaited();
 
-  const settings& settings_;
-  const strand& strand_;
   const guard& guard_;
   latest<snapshot> published_;
   latest<link_knowledge_ptr> links_{std::make_shared<const link_knowledge>()};

@@ -16,12 +16,11 @@
 
 namespace hauberk::engine {
 
-class self_report {
+class self_report : engine_part {
  public:
-  self_report(const settings& settings, const strand& strand, const numbers& numbers, const links& links,
-              const delivery_spool& spool, const roster& roster, const activity& activity)
-      : settings_(settings),
-        strand_(strand),
+  self_report(strand& strand, const numbers& numbers, const links& links, const delivery_spool& spool,
+              const roster& roster, const activity& activity)
+      : engine_part(strand),
         numbers_(numbers),
         links_(links),
         spool_(spool),
@@ -40,8 +39,6 @@ class self_report {
   [[nodiscard]] wire::node_report make() const;
 
  private:
-  const settings& settings_;
-  const strand& strand_;
   const numbers& numbers_;
   const links& links_;
   const delivery_spool& spool_;

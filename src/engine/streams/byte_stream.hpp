@@ -4,11 +4,13 @@
 // strand handles none of the data.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
+#include <cstring>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -21,7 +23,6 @@
 #include <vector>
 
 #include "base/log.hpp"
-#include "engine/streams/byte_queue.hpp"
 #include "net/transport.hpp"
 
 namespace hauberk::engine {
@@ -45,6 +46,42 @@ class way_out {
   std::shared_mutex mutex_;
   net::transport* to_;
   const base::logger log_;
+};
+
+/// The bytes of a stream that have come and were not read. It copies: what came in many small frames must not
+/// keep as many blocks.
+class byte_queue {
+ public:
+  void push(std::span<const std::byte> bytes) {
+    while (!bytes.empty()) {
+      if (parts_.empty() || parts_.back().size() == part_bytes) parts_.emplace_back();
+      std::vector<std::byte>& last = parts_.back();
+      const std::size_t count = std::min(bytes.size(), part_bytes - last.size());
+      last.insert(last.end(), bytes.begin(), bytes.begin() + static_cast<std::ptrdiff_t>(count));
+      bytes = bytes.subspan(count);
+    }
+  }
+  std::size_t pop(std::span<std::byte> into) {
+    std::size_t done = 0;
+    while (done < into.size() && !parts_.empty()) {
+      const std::vector<std::byte>& first = parts_.front();
+      const std::size_t count = std::min(into.size() - done, first.size() - begin_);
+      std::memcpy(into.data() + done, first.data() + begin_, count);
+      done += count;
+      begin_ += count;
+      if (begin_ < first.size()) break;
+      parts_.pop_front();
+      begin_ = 0;
+    }
+    return done;
+  }
+  [[nodiscard]] bool empty() const { return parts_.empty(); }
+
+ private:
+  static constexpr std::size_t part_bytes = std::size_t{64} * 1024;
+
+  std::deque<std::vector<std::byte>> parts_;
+  std::size_t begin_ = 0;  // in the first
 };
 
 class byte_stream : public std::enable_shared_from_this<byte_stream> {

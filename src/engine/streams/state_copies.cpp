@@ -1,7 +1,6 @@
 #include "engine/streams/state_copies.hpp"
 
 #include <algorithm>
-#include <future>
 #include <utility>
 
 namespace hauberk::engine {
@@ -20,15 +19,6 @@ constexpr auto looks_again_after = 5ms;
 /// An application that is behind has to take what waits for it before it hears of the request.
 constexpr std::chrono::milliseconds answer_max = 10s;
 
-/// Not on the strand.
-template <typename Question>
-auto answer_of(strand& there, Question ask) {
-  const auto asked = std::make_shared<std::promise<decltype(ask())>>();
-  auto answer = asked->get_future();
-  there.post([asked, ask] { asked->set_value(ask()); });
-  return answer.get();
-}
-
 }  // namespace
 
 result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
@@ -43,9 +33,9 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   });
   const auto has_first = [&](const std::vector<donor>& all) {
     const bool are_all_far = !all.empty() && std::ranges::all_of(all, &donor::is_far);
-    if (named == first.end())
-      return all.size() >= answer_of(strand_, [this] { return strand_.mesh->other_seeds(); }) && !are_all_far;
-    return std::ranges::find(all, *named, &donor::name) != all.end();
+    if (named != first.end()) return std::ranges::find(all, *named, &donor::name) != all.end();
+    auto seeds = strand_.answer_to([this] { return strand_.mesh->other_seeds(); });
+    return all.size() >= seeds.get() && !are_all_far;
   };
   // Counted in looks: while the machine stalls no link can come up, so that time is not held against a donor.
   auto looks_left = first_donor_max / looks_again_after;
@@ -86,7 +76,7 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
     std::string answers;
     for (const auto& [name, refusal] : refusals) answers += "; " + refusal;
     if (answers.empty())
-      answers = answer_of(strand_, [this] { return strand_.mesh->names().size(); }) == 0
+      answers = strand_.answer_to([this] { return strand_.mesh->names().empty(); }).get()
                     ? "; there is no link with any that may be asked"
                     : "; none of the nodes that it has links with may be asked yet";
     if (waits_.is_stopping()) return waits_.too_late("no member has given its state yet");
@@ -120,16 +110,17 @@ void state_copies::hear(const uuid& process, const replica::envelope& said) {
 
 state_copies::standing state_copies::own_standing() {
   if (!settings_.stands_in) return standing::outside;
-  return answer_of(strand_, [this] {
+  const auto look = [this] {
     const replica::status now = strand_.replica->current();
     const bool has_all =
-        settings_.guest_has && file_().leads(*settings_.guest_has, {now.history, now.released});
+        settings_.guest_has && file_.kept().leads(*settings_.guest_has, {now.history, now.released});
     return !now.is_committing ? standing::outside : has_all ? standing::filled : standing::inside;
-  });
+  };
+  return strand_.answer_to(look).get();
 }
 
 std::vector<donor> state_copies::donors() {
-  return answer_of(strand_, [this] {
+  const auto look = [this] {
     std::vector<donor> all;
     for (std::string& name : strand_.mesh->names()) {
       const auto at = strand_.mesh->find(name);
@@ -139,7 +130,8 @@ std::vector<donor> state_copies::donors() {
       all.push_back({std::move(name), heard->second, is_far});
     }
     return all;
-  });
+  };
+  return strand_.answer_to(look).get();
 }
 
 }  // namespace hauberk::engine

@@ -5,23 +5,21 @@
 
 #include <chrono>
 #include <cstdint>
-#include <functional>
 #include <map>
-#include <utility>
 #include <vector>
 
 #include "engine/calls/waits.hpp"
+#include "engine/history_file/history_file.hpp"
+#include "engine/strand.hpp"
 #include "engine/streams/donors.hpp"
 #include "engine/streams/stream_links.hpp"
 
 namespace hauberk::engine {
 
-class state_copies {
+class state_copies : engine_part {
  public:
-  /// `file`: the strand calls it.
-  state_copies(const settings& settings, strand& strand, waits& waits, stream_links& streams,
-               std::function<replica::file_state()> file)
-      : settings_(settings), strand_(strand), waits_(waits), streams_(streams), file_(std::move(file)) {}
+  state_copies(strand& strand, waits& waits, stream_links& streams, const history_file& file)
+      : engine_part(strand), waits_(waits), streams_(streams), file_(file) {}
 
   /// See `engine::ask_for_state`; from a thread of the application.
   result<stream_links::stream_ptr> ask(const donor_wishes& wishes, std::chrono::milliseconds timeout,
@@ -41,11 +39,9 @@ class state_copies {
   [[nodiscard]] std::vector<state_question> next_round(std::vector<donor> all,
                                                        const donor_wishes& wishes) const;
 
-  const settings& settings_;
-  strand& strand_;
   waits& waits_;
   stream_links& streams_;
-  const std::function<replica::file_state()> file_;
+  const history_file& file_;
   std::map<uuid, std::uint64_t> backlogs_;  // the strand's: of members' applications
 };
 

@@ -24,16 +24,6 @@ result<stream_links::stream_ptr> stream_links::open(const std::string& member, c
 }
 
 void stream_links::open(const std::string& member, const std::string& purpose,
-                        std::chrono::milliseconds timeout, const answer_t& answer) {
-  open(member, purpose, timeout, request{}, answer);
-}
-
-void stream_links::ask_past(const std::string& member, const recovered_position& behind,
-                            std::string_view purpose, const answer_t& answer) {
-  open(member, std::string(purpose), 10s, request{false, behind}, answer);
-}
-
-void stream_links::open(const std::string& member, const std::string& purpose,
                         std::chrono::milliseconds timeout, const request& wanted, const answer_t& answer) {
   if (submissions_.is_closed()) return answer(error(errc::closed, "the group was left: join again"));
   auto made = table_.open(member, purpose);
@@ -243,18 +233,6 @@ result<void> stream_links::can_give_state() const {
   if (me->catching_up) return not_now(errc::refused, "it is catching up itself");
   if (table_.any_gives_state()) return not_now(errc::refused, "it is sending one to another node");
   return {};
-}
-
-void stream_links::end_all(const error& why) {
-  end_those(why, [](const peer&) { return true; });
-}
-
-void stream_links::end_with(const uuid& process, const error& why) {
-  end_those(why, [&](const peer& one) { return one.process == process; });
-}
-
-void stream_links::end_others(const std::string& policy, const error& why) {
-  end_those(why, [&](const peer& one) { return one.policy != policy; });
 }
 
 void stream_links::end_those(const error& why, const std::function<bool(const peer&)>& which) {

@@ -19,7 +19,7 @@
 
 namespace hauberk::engine {
 
-class stream_links {
+class stream_links : engine_part {
  public:
   using stream_ptr = std::shared_ptr<byte_stream>;
   using answer_t = std::function<void(result<stream_ptr>)>;
@@ -28,10 +28,9 @@ class stream_links {
   using past_server = std::function<void(stream_ptr to, const recovered_position& behind)>;
 
   /// `offer` takes those that peers have opened, for the application.
-  stream_links(const settings& settings, strand& strand, const submissions& submissions,
-               connections& connections, std::function<void(item)> offer, past_server serve_past)
-      : settings_(settings),
-        strand_(strand),
+  stream_links(strand& strand, const submissions& submissions, connections& connections,
+               std::function<void(item)> offer, past_server serve_past)
+      : engine_part(strand),
         submissions_(submissions),
         connections_(connections),
         offer_(std::move(offer)),
@@ -44,15 +43,18 @@ class stream_links {
 
   // The application's threads: see `engine::open_stream`.
 
+  /// What a stream is for, beside the application's own purposes.
+  struct request {
+    bool asks_state = false;
+    std::optional<recovered_position> asks_past{};  ///< what the member has behind that position
+  };
   result<stream_ptr> open(const std::string& member, const std::string& purpose,
                           std::chrono::milliseconds timeout, bool asks_state);
+  /// The answer comes on any thread.
   void open(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
-            const answer_t& answer);
-  /// Purposes of such a stream: for what is committed, or stored; for all that a keeper's file has.
+            const request& wanted, const answer_t& answer);
+  /// Purposes with `asks_past`: for what is committed, or stored; for all that a keeper's file has.
   static constexpr std::string_view for_past = "history", for_file_copy = "history file";
-  /// What `member` has of the past behind that position. The answer comes on any thread.
-  void ask_past(const std::string& member, const recovered_position& behind, std::string_view purpose,
-                const answer_t& answer);
   /// All end, and none can be opened.
   void end(const error& why) { table_.end(why); }
 
@@ -67,25 +69,15 @@ class stream_links {
 
   // The strand.
 
-  void end_all(const error& why);
-  void end_with(const uuid& process, const error& why);
-  /// All that were made by another policy than the one with this digest.
-  void end_others(const std::string& policy, const error& why);
-  [[nodiscard]] std::vector<stream_ptr> all() const { return table_.all(); }
-
- private:
   struct peer {
     uuid process;
     std::string policy;  // digest of the one that the link was made by
   };
+  void end_those(const error& why, const std::function<bool(const peer&)>& which);
+  [[nodiscard]] std::vector<stream_ptr> all() const { return table_.all(); }
+
+ private:
   void hear_end(const stream_ptr& one, net::connection_id which, error why, bool is_final);
-  /// What a stream is for, beside the application's own purposes.
-  struct request {
-    bool asks_state = false;
-    std::optional<recovered_position> asks_past{};
-  };
-  void open(const std::string& member, const std::string& purpose, std::chrono::milliseconds timeout,
-            const request& wanted, const answer_t& answer);
   void dial(const stream_ptr& one, const request& wanted, bool goes_on);
   /// The dials for one connection of a stream: one address of its peer after the other.
   struct attempt {
@@ -98,11 +90,8 @@ class stream_links {
   void dial(const stream_ptr& one, attempt next);
   void dial_next(const stream_ptr& one, net::connection_id failed, const error& why, bool is_final);
   void begin(net::connection_id id, link::up& with, stream_ptr offered, bool goes_on);
-  void end_those(const error& why, const std::function<bool(const peer&)>& which);
   [[nodiscard]] result<void> can_give_state() const;
 
-  const settings& settings_;
-  strand& strand_;
   const submissions& submissions_;
   connections& connections_;
   const std::function<void(item)> offer_;

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-#include "engine/links/log_limiter.hpp"
+#include "engine/links/link_log.hpp"
 
 namespace hauberk::engine {
 namespace {

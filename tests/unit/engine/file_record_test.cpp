@@ -1,5 +1,5 @@
 // What is remembered of the last loads of the certificate files.
-#include "engine/certificates/file_record.hpp"
+#include "engine/certificates/certificate_files.hpp"
 
 #include <gtest/gtest.h>
 
