@@ -1,25 +1,99 @@
 // Frames to structs. Nothing of a frame is believed: each field is checked against its bound before it is
 // used, and protobuf only ever sees the head, so that it never copies a payload.
-#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
 #include <utility>
 
 #include "proto/hauberk.pb.h"
 #include "wire/bounds.hpp"
 #include "wire/codec.hpp"
 #include "wire/compress.hpp"
-#include "wire/mesh_frames.hpp"
-#include "wire/node_report_frame.hpp"
-#include "wire/outline.hpp"
+#include "wire/mesh_fields.hpp"
 #include "wire/refused.hpp"
+#include "wire/replica_fields.hpp"
 #include "wire/taker.hpp"
-#include "wire/views.hpp"
+#include "wire/varint.hpp"
 
 namespace hauberk::wire {
 namespace {
 
-using wire::take;  // of views.hpp and mesh_frames.hpp: the overloads here would hide them
+/// What the top level of a frame says before anything in it is parsed.
+struct outline {
+  std::size_t head_bytes = 0;  ///< up to the payload's tag
+  std::size_t payload_offset = 0, payload_bytes = 0;
+  std::uint32_t kind = 0;
+};
 
-// ---- spread, order, held ----
+constexpr std::uint32_t varint_wire = 0, fixed64_wire = 1, bytes_wire = 2, fixed32_wire = 5;
+
+/// The bytes that a field's value takes at the front of `from`, with its length in front if it has one.
+std::optional<std::size_t> value_bytes(std::uint32_t wire, std::span<const std::byte> from) {
+  std::size_t size = 0;
+  if (wire == fixed64_wire) {
+    size = 8;
+  } else if (wire == fixed32_wire) {
+    size = 4;
+  } else if (wire == varint_wire || wire == bytes_wire) {
+    const auto number = read_varint(from);
+    if (!number || number->bytes == 0) return std::nullopt;
+    size = number->bytes;
+    if (wire == bytes_wire) {
+      if (number->value > from.size() - size) return std::nullopt;
+      size += static_cast<std::size_t>(number->value);
+    }
+  } else {
+    return std::nullopt;
+  }
+  return size <= from.size() ? std::optional(size) : std::nullopt;
+}
+
+/// Errors: refused (a field that does not fit, two kinds, bytes after the payload).
+result<outline> scan(std::span<const std::byte> frame) {
+  outline found;
+  for (std::size_t at = 0; at < frame.size();) {
+    const auto broken = [&] {
+      return refused("a whole field is expected at byte " + std::to_string(at) + " of a frame of " +
+                     std::to_string(frame.size()) + " bytes");
+    };
+    const auto tag = read_varint(frame.subspan(at));
+    if (!tag || tag->bytes == 0 || tag->value > 0xffffffffU || tag->value < 8) return broken();
+    const auto number = static_cast<std::uint32_t>(tag->value >> 3);
+    const auto wire = static_cast<std::uint32_t>(tag->value & 7);
+    const std::size_t value_at = at + tag->bytes;
+    const auto size = value_bytes(wire, frame.subspan(value_at));
+    if (!size) return broken();
+    if (number == payload_field) {
+      if (wire != bytes_wire) return broken();
+      if (value_at + *size != frame.size()) {
+        return refused("the payload is expected to be the last field of a frame, got " +
+                       std::to_string(frame.size() - value_at - *size) + " more bytes");
+      }
+      found.payload_bytes = static_cast<std::size_t>(read_varint(frame.subspan(value_at))->value);
+      found.payload_offset = frame.size() - found.payload_bytes;
+      found.head_bytes = at;
+      return found;
+    }
+    if (number >= kind_first && number <= kind_last) {
+      if (wire != bytes_wire) return broken();
+      if (found.kind != 0) {
+        return refused("a frame has one kind, got kinds " + std::to_string(found.kind) + " and " +
+                       std::to_string(number));
+      }
+      found.kind = number;
+    }
+    at = value_at + *size;
+    found.head_bytes = at;
+  }
+  return found;
+}
+
+template <typename What>
+What take(taker& with, auto* from) {
+  What made;
+  convert(with, made, from);
+  return made;
+}
 
 /// The payloads of a frame: slices of it, or of one block of their own.
 std::vector<base::buffer> take_payloads(taker& with, const Frame& head, const base::buffer& frame,
@@ -63,17 +137,15 @@ std::vector<base::buffer> take_payloads(taker& with, const Frame& head, const ba
 }
 
 /// What `data` and `fetched` have in common: a run of whole payloads, or one chunk of one.
-template <typename Made, typename From>
-void take_run(taker& with, Made& made, const From& from, std::vector<base::buffer> payloads) {
-  made.first = from.first();
-  made.total = from.total();
-  made.offset = from.offset();
-  made.payloads = std::move(payloads);
-  if (!with.problem.empty()) return;
+template <typename Run>
+Run take_run(taker& with, Frame& head, const base::buffer& frame, const outline& found) {
+  Run made = take<Run>(with, &head);
+  made.payloads = take_payloads(with, head, frame, found);
+  if (!with.problem.empty()) return made;
   with.check_range("payloads", made.first, made.payloads.size());
   if (made.total == 0) {
     with.check("the offset of a run of whole payloads", made.offset, 0);
-    return;
+    return made;
   }
   with.check("the size of a broadcast", made.total, limits::payload_bytes_max);
   if (made.payloads.size() != 1) {
@@ -81,23 +153,22 @@ void take_run(taker& with, Made& made, const From& from, std::vector<base::buffe
   } else if (with.check("the offset of a chunk", made.offset, made.total)) {
     with.check("the size of a chunk", made.payloads.front().size(), made.total - made.offset);
   }
+  return made;
 }
 
-replica::order_item take(taker& with, const Entry& from) {
-  if (!from.has_view()) {
-    return replica::order_noop{with.seats("the number of dead seats", from.dead(), limits::members_max)};
+replica::order_item take_entry(taker& with, Entry* from) {
+  if (!from->has_view()) {
+    replica::order_noop made;
+    with.list(made.dead, from->mutable_dead(), dead_bound);
+    return made;
   }
-  with.check_list("the number of dead seats beside a view", from.dead_size(), 0);
-  return replica::order_view{take(with, from.view())};
+  with.check_list("the number of dead seats beside a view", from->dead_size(), 0);
+  return replica::order_view{take<replica::view_ptr>(with, from->mutable_view())};
 }
 
-replica::order take(taker& with, const Order& from) {
-  replica::order made;
-  made.epoch = from.epoch();
-  made.first = from.first();
-  made.previous_epoch = from.previous_epoch();
-  made.entry_epoch = from.entry_epoch();
-  made.holders = with.seats("the number of holders of leases", from.holders(), limits::members_max);
+replica::order take_order(taker& with, Frame& head) {
+  auto made = take<replica::order>(with, &head);
+  Order& from = *head.mutable_order();
   const int runs = from.run_sender_size();
   if (from.run_first_size() != runs || from.run_count_size() != runs) {
     with.fail("the columns of an order have one length, got " + std::to_string(runs) + ", " +
@@ -109,14 +180,14 @@ replica::order take(taker& with, const Order& from) {
                   limits::order_items_max)) {
     return made;
   }
-  const auto senders =
-      with.seats("the number of senders in an order", from.senders(), limits::order_items_max);
+  std::vector<base::seat_id> senders;
+  with.list(senders, from.mutable_senders(), {"the number of senders in an order", limits::order_items_max});
   made.items.reserve(static_cast<std::size_t>(runs + from.entries_size()));
   int run = 0, entry = 0;
   std::uint64_t positions = 0;
   while (with.problem.empty() && (run < runs || entry < from.entries_size())) {
     if (entry < from.entries_size() && from.entries(entry).at() == made.items.size()) {
-      made.items.push_back(take(with, from.entries(entry++)));
+      made.items.push_back(take_entry(with, from.mutable_entries(entry++)));
       ++positions;
     } else if (run == runs) {
       with.fail("the next entry of an order is item " + std::to_string(made.items.size()) + ", got " +
@@ -137,190 +208,19 @@ replica::order take(taker& with, const Order& from) {
   return made;
 }
 
-replica::held take(taker&, const Held& from) {
-  return {from.epoch(), from.upto(), from.committed(), from.stable()};
-}
-
-replica::beat take(taker& with, const Beat& from) {
-  return {from.number(),
-          from.echo(),
-          from.epoch(),
-          with.id(from.history()),
-          from.view_number(),
-          with.list("the number of links", from.links(), peers_max,
-                    [&](const std::string& one) { return with.id(one); }),
-          from.direct(),
-          from.backlog(),
-          from.is_behind(),
-          from.asks_pledge(),
-          from.pledged(),
-          from.is_disk_slow(),
-          {with.id(from.forwarder()),
-           with.list("the number of senders to forward", from.wants(), limits::members_max,
-                     [&](const std::string& one) { return with.id(one); }),
-           from.is_resting()},
-          from.has_delays() ? take(with, from.delays()) : replica::member_delays{.takes_no_clients = true},
-          from.takes_bytes(),
-          from.pledge_us(),
-          from.asks_echo()};
-}
-
-replica::fetch take(taker&, const Fetch& from) {
-  return {from.epoch(), from.first(), from.last(), from.offset()};
-}
-
-replica::resume take(taker& with, const Resume& from) {
-  return {with.id(from.history()), from.epoch(), with.seat(from.of()), from.have(),
-          from.partial(),          from.next(),  from.asks_payloads()};
-}
-
-// ---- epochs ----
-
-replica::vote_request take(taker&, const VoteRequest& from) {
-  return {from.epoch(), from.pre(), from.handover(), from.last_epoch(), from.last_position()};
-}
-
-replica::vote take(taker&, const Vote& from) { return {from.epoch(), from.pre(), from.granted()}; }
-
-replica::epoch_start take(taker& with, const EpochStart& from) {
-  return {with.id(from.history()),
-          from.epoch(),
-          from.seat_number(),
-          from.window_start(),
-          from.log_end(),
-          with.list("the number of boundaries", from.boundaries(), limits::boundaries_max,
-                    [](const Boundary& one) {
-                      return replica::boundary{one.epoch(), one.first()};
-                    }),
-          from.is_durable()};
-}
-
-replica::handover take(taker&, const Handover& from) {
-  return {from.epoch(), from.view_number(), from.log_end()};
-}
-
-// ---- coming and going ----
-
-replica::join take(taker& with, const Join& from) {
-  return {with.seat(from.seat()),
-          with.name(from.name()),
-          with.address(from.address()),
-          with.weight(from.weight()),
-          {with.id(from.recovered_history()), from.recovered_position()},
-          with.seats("the number of seats proven dead", from.succeeds(), limits::record_seats_max),
-          from.arbitrator(),
-          with.protocols(from.protocol_min(), from.protocol_max()),
-          with.card(from.card()),
-          take(with, from.line()),
-          from.needs_copy(),
-          from.promised(),
-          {with.list("the number of acceptable histories", from.acceptable(), limits::forks_max + 4,
-                     [&](const std::string& one) { return with.id(one); }),
-           with.list("the number of rival histories", from.rivals(), limits::rivals_max,
-                     [&](const Fork& one) { return take(with, one); }),
-           from.any_from(),
-           from.has_own_line()
-               ? std::optional(replica::own_view{take(with, from.own_line()), from.own_view_number(),
-                                                 with.id(from.own_origin()), take(with, from.own_stored()),
-                                                 take(with, from.own_applied()), take(with, from.own_filed()),
-                                                 with.id(from.own_replacement())})
-               : std::nullopt},
-          from.is_unproven()};
-}
-
-replica::join_refused take(taker& with, const JoinRefused& from) {
-  const std::optional<position_t> shared = from.has_shared() ? std::optional(from.shared()) : std::nullopt;
-  const auto seat = with.seat(from.seat());
-  return {seat, from.reason(), from.final(), with.reason(from.text()), shared, from.keeps_files()};
-}
-
-replica::removed take(taker& with, const Removed& from) {
-  return {with.id(from.history()), take(with, from.what()), from.known(), from.at(), from.is_unstored()};
-}
-
-// ---- re-forming a group that died ----
-
-replica::record take(taker& with, const Record& from) {
-  return {with.seats("the number of seats proven dead", from.seats(), limits::record_seats_max),
-          from.epoch(),
-          from.has_decided() ? take(with, from.decided()) : nullptr,
-          from.has_pending() ? take(with, from.pending()) : nullptr,
-          from.pending_epoch(),
-          from.pending_at(),
-          from.messages_upto(),
-          with.list("the number of departures", from.departures(), limits::departures_max,
-                    [&](const Departure& one) {
-                      return replica::departure{
-                          with.name(one.name()), one.view_number(), {with.id(one.history()), one.position()}};
-                    }),
-          take(with, from.line())};
-}
-
-replica::claim take(taker& with, const Claim& from) {
-  replica::claim made;
-  made.version = from.version();
-  made.is_open = from.is_open();
-  made.weight = with.weight(from.weight());
-  made.known = take(with, from.known());
-  made.number_max = from.number_max();
-  made.epoch_max = from.epoch_max();
-  made.recovered = {with.id(from.recovered_history()), from.recovered_position()};
-  made.is_alive = from.is_alive();
-  made.held_epoch = from.held_epoch();
-  made.held = from.held();
-  made.committed = from.committed();
-  made.needs_copy = from.needs_copy();
-  made.has_unplaced_state = from.has_unplaced_state();
-  if (from.has_file()) made.file = take(with, from.file());
-  if (from.has_damaged_file()) made.file = take(with, from.damaged_file());
-  made.can_replay = from.can_replay();
-  made.is_committing = from.is_committing();
-  made.left_with = from.left_with();
-  if (from.has_last_filed()) made.last_filed = take(with, from.last_filed());
-  return made;
-}
-
-replica::promise take(taker& with, const Promise& from) {
-  return {with.list("the number of claims", from.upon(), limits::claims_max, [&](const ClaimId& one) {
-    return replica::claim_id{with.id(one.process()), one.version()};
-  })};
-}
-
-// ---- changes that members ask for ----
-
-replica::change take_change(taker& with, const ChangeRequest& from) {
-  const int kinds = (from.has_weight() ? 1 : 0) + (from.has_evict() ? 1 : 0) + (from.has_allow() ? 1 : 0) +
-                    (from.has_policy() ? 1 : 0) + (from.has_lead() ? 1 : 0);
+replica::change take_change(taker& with, ChangeRequest* from) {
+  const int kinds =
+      from->has_weight() + from->has_evict() + from->has_allow() + from->has_policy() + from->has_lead();
   if (kinds != 1) with.fail("a change is of one kind, got " + std::to_string(kinds) + " that are known here");
-  if (from.has_evict()) {
-    return replica::eviction{with.seat(from.evict().seat()), with.name(from.evict().name()),
-                             with.ban_text(from.evict().text())};
-  }
-  if (from.has_allow()) return replica::permission{with.name(from.allow().name())};
-  if (from.has_lead()) return replica::lead_change{with.seat(from.lead().seat())};
-  if (from.has_policy())
-    return replica::policy_change{with.policy(from.policy().text()), from.policy().base(),
-                                  from.policy().is_trial()};
-  return replica::weight_change{with.seat(from.weight().seat()), with.weight(from.weight().weight())};
+  if (from->has_evict()) return take<replica::eviction>(with, from);
+  if (from->has_allow()) return take<replica::permission>(with, from);
+  if (from->has_lead()) return take<replica::lead_change>(with, from);
+  if (from->has_policy()) return take<replica::policy_change>(with, from);
+  return take<replica::weight_change>(with, from);
 }
 
-replica::change_request take(taker& with, const ChangeRequest& from) {
-  return {from.id(), take_change(with, from)};
-}
-
-replica::change_answer take(taker& with, const ChangeAnswer& from) {
-  return {from.id(), from.reason(), with.reason(from.text())};
-}
-
-replica::policy_proof take(taker& with, const PolicyProof& from) {
-  return {from.prepared_in(), with.one_of("the state of a proof", from.state(), replica::proof::cannot),
-          with.reason(from.text())};
-}
-
-// ---- the frame around them ----
-
-replica::relay take(taker& with, const Relay& from) {
-  const replica::relay made{with.id(from.origin()), with.id(from.target())};
+replica::relay take_relay(taker& with, Relay* from) {
+  const auto made = take<replica::relay>(with, from);
   if (made.origin.is_nil() || made.target.is_nil()) with.fail("a relayed frame has an origin and a target");
   return made;
 }
@@ -342,77 +242,64 @@ mesh::list_answer take_list(taker& with, const Frame& head, const base::buffer& 
 }
 
 /// One of what replicas say; nothing, with a problem told to `with`, when `found.kind` is not known.
-std::optional<replica::body> take_body(taker& with, const Frame& head, const base::buffer& frame,
+std::optional<replica::body> take_body(taker& with, Frame& head, const base::buffer& frame,
                                        const outline& found) {
   switch (found.kind) {
-    case Frame::kDataFieldNumber: {
-      replica::data made;
-      if (head.data().has_origin()) made.origin = with.seat(head.data().origin());
-      take_run(with, made, head.data(), take_payloads(with, head, frame, found));
-      return made;
-    }
-    case Frame::kFetchedFieldNumber: {
-      replica::fetched made;
-      made.epoch = head.fetched().epoch();
-      take_run(with, made, head.fetched(), take_payloads(with, head, frame, found));
-      return made;
-    }
+    case Frame::kDataFieldNumber:
+      return take_run<replica::data>(with, head, frame, found);
+    case Frame::kFetchedFieldNumber:
+      return take_run<replica::fetched>(with, head, frame, found);
     case Frame::kOrderFieldNumber:
-      return take(with, head.order());
-    case Frame::kHeldFieldNumber:
-      return take(with, head.held());
-    case Frame::kBeatFieldNumber:
-      return take(with, head.beat());
-    case Frame::kFetchFieldNumber:
-      return take(with, head.fetch());
-    case Frame::kResumeFieldNumber:
-      return take(with, head.resume());
-    case Frame::kVoteRequestFieldNumber:
-      return take(with, head.vote_request());
-    case Frame::kVoteFieldNumber:
-      return take(with, head.vote());
-    case Frame::kEpochStartFieldNumber:
-      return take(with, head.epoch_start());
-    case Frame::kHandoverFieldNumber:
-      return take(with, head.handover());
-    case Frame::kJoinFieldNumber:
-      return take(with, head.join());
-    case Frame::kJoinRefusedFieldNumber:
-      return take(with, head.join_refused());
-    case Frame::kLeaveFieldNumber:
-      return replica::leave{head.leave().last()};
-    case Frame::kRemovedFieldNumber:
-      return take(with, head.removed());
-    case Frame::kClaimFieldNumber:
-      return take(with, head.claim());
-    case Frame::kPromiseFieldNumber:
-      return take(with, head.promise());
-    case Frame::kLeaseRequestFieldNumber:
-      return replica::lease_request{head.lease_request().epoch(), head.lease_request().stamp(),
-                                    head.lease_request().pledge_us()};
-    case Frame::kLeaseGrantFieldNumber: {
-      const auto& from = head.lease_grant();
-      return replica::lease_grant{from.epoch(), from.stamp(), from.floor(), from.span_us(),
-                                  from.round_trip_us()};
-    }
-    case Frame::kFenceRequestFieldNumber:
-      return replica::fence_request{head.fence_request().id()};
-    case Frame::kFenceAnswerFieldNumber:
-      return replica::fence_answer{head.fence_answer().id(), head.fence_answer().epoch(),
-                                   head.fence_answer().position()};
+      return take_order(with, head);
     case Frame::kChangeRequestFieldNumber:
-      return take(with, head.change_request());
+      return replica::change_request{head.change_request().id(),
+                                     take_change(with, head.mutable_change_request())};
+    case Frame::kHeldFieldNumber:
+      return take<replica::held>(with, &head);
+    case Frame::kBeatFieldNumber:
+      return take<replica::beat>(with, &head);
+    case Frame::kFetchFieldNumber:
+      return take<replica::fetch>(with, &head);
+    case Frame::kResumeFieldNumber:
+      return take<replica::resume>(with, &head);
+    case Frame::kVoteRequestFieldNumber:
+      return take<replica::vote_request>(with, &head);
+    case Frame::kVoteFieldNumber:
+      return take<replica::vote>(with, &head);
+    case Frame::kEpochStartFieldNumber:
+      return take<replica::epoch_start>(with, &head);
+    case Frame::kHandoverFieldNumber:
+      return take<replica::handover>(with, &head);
+    case Frame::kJoinFieldNumber:
+      return take<replica::join>(with, &head);
+    case Frame::kJoinRefusedFieldNumber:
+      return take<replica::join_refused>(with, &head);
+    case Frame::kLeaveFieldNumber:
+      return take<replica::leave>(with, &head);
+    case Frame::kRemovedFieldNumber:
+      return take<replica::removed>(with, &head);
+    case Frame::kClaimFieldNumber:
+      return take<replica::claim>(with, &head);
+    case Frame::kPromiseFieldNumber:
+      return take<replica::promise>(with, &head);
+    case Frame::kLeaseRequestFieldNumber:
+      return take<replica::lease_request>(with, &head);
+    case Frame::kLeaseGrantFieldNumber:
+      return take<replica::lease_grant>(with, &head);
+    case Frame::kFenceRequestFieldNumber:
+      return take<replica::fence_request>(with, &head);
+    case Frame::kFenceAnswerFieldNumber:
+      return take<replica::fence_answer>(with, &head);
     case Frame::kChangeAnswerFieldNumber:
-      return take(with, head.change_answer());
+      return take<replica::change_answer>(with, &head);
     case Frame::kEvictNoticeFieldNumber:
-      return replica::evict_notice{head.evict_notice().epoch()};
+      return take<replica::evict_notice>(with, &head);
     case Frame::kEvictConsentFieldNumber:
-      return replica::evict_consent{head.evict_consent().epoch()};
+      return take<replica::evict_consent>(with, &head);
     case Frame::kPolicyProofFieldNumber:
-      return take(with, head.policy_proof());
+      return take<replica::policy_proof>(with, &head);
     case Frame::kSyncedFieldNumber:
-      return replica::synced{with.id(head.synced().id()), head.synced().upto(), head.synced().stored(),
-                             head.synced().first_unsaved()};
+      return take<replica::synced>(with, &head);
     case 0:
       with.fail("a frame has one kind, got none");
       return std::nullopt;
@@ -422,46 +309,54 @@ std::optional<replica::body> take_body(taker& with, const Frame& head, const bas
   }
 }
 
-std::optional<message> take_message(taker& with, const Frame& head, const base::buffer& frame,
+std::optional<message> take_message(taker& with, Frame& head, const base::buffer& frame,
                                     const outline& found) {
   switch (found.kind) {
     case Frame::kHelloFieldNumber:
-      return take(with, head.hello());
+      return take<mesh::hello>(with, &head);
     case Frame::kWelcomeFieldNumber:
       return mesh::welcome{};
     case Frame::kGoodbyeFieldNumber:
-      return take(with, head.goodbye());
+      return take<mesh::goodbye>(with, &head);
     case Frame::kPeersFieldNumber:
-      return take(with, head.peers());
+      return take<mesh::peers>(with, &head);
     case Frame::kVisitorRequestFieldNumber:
-      return take(with, head.visitor_request());
+      return take<mesh::visitor_request>(with, &head);
     case Frame::kVisitorAnswerFieldNumber:
-      return take(with, head.visitor_answer());
+      return take<mesh::visitor_answer>(with, &head);
     case Frame::kLinkReportFieldNumber:
-      return take(with, head.link_report());
+      return take<mesh::link_report>(with, &head);
     case Frame::kMemberReportFieldNumber:
-      return take(with, head.member_report());
+      return take<mesh::member_report>(with, &head);
     case Frame::kNodeReportFieldNumber:
-      return take(with, head.node_report());
+      return take<node_report>(with, &head);
     case Frame::kListsFieldNumber:
-      return take(with, head.lists());
+      return take<mesh::lists>(with, &head);
     case Frame::kListRequestFieldNumber:
-      return take(with, head.list_request());
+      return take<mesh::list_request>(with, &head);
     case Frame::kListAnswerFieldNumber:
       return take_list(with, head, frame, found);
     case Frame::kStreamDataFieldNumber:
       return mesh::stream_data{take_one(with, "what a stream carries", head, frame, found),
                                head.stream_data().is_last()};
     case Frame::kStreamRoomFieldNumber:
-      return take(with, head.stream_room());
+      return take<mesh::stream_room>(with, &head);
     default: {
       auto body = take_body(with, head, frame, found);
       if (!body) return std::nullopt;
       replica::relay by;
-      if (head.has_relay()) by = take(with, head.relay());
+      if (head.has_relay()) by = take_relay(with, head.mutable_relay());
       return replica::envelope{head.seat(), std::move(*body), by};
     }
   }
+}
+
+template <typename What>
+result<What> take_alone(auto* from) {
+  taker with;
+  What made = take<What>(with, from);
+  if (!with.problem.empty()) return refused(std::move(with.problem));
+  return made;
 }
 
 }  // namespace
@@ -493,6 +388,18 @@ result<message> decode(const base::buffer& frame) {
   if (found->head_bytes > kept_head_bytes_max) Frame().Swap(&head);
   if (!with.problem.empty()) return refused(std::move(with.problem));
   return std::move(*made);
+}
+
+result<replica::view_ptr> view_from(const std::string& bytes) {
+  View read;
+  if (bytes.empty() || !read.ParseFromString(bytes)) return refused("it is no view");
+  return take_alone<replica::view_ptr>(&read);
+}
+
+result<replica::file_state> file_state_from(const std::string& bytes) {
+  FileState read;
+  if (!read.ParseFromString(bytes)) return refused("it is no label of a history file");
+  return take_alone<replica::file_state>(&read);
 }
 
 }  // namespace hauberk::wire

@@ -1,24 +1,24 @@
-// Turns the fields of a parsed frame into structs, each checked against its bound, and keeps the first thing
-// that is wrong with them.
+// The way from the fields of a parsed frame to the members of structs (fields.hpp). It checks each against
+// its bound, and keeps the first thing that is wrong with them.
 #pragma once
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <utility>
-#include <vector>
 
-#include "base/ids.hpp"
-#include "base/limits.hpp"
-#include "proto/hauberk.pb.h"
-#include "replica/view.hpp"
+#include "base/format.hpp"
+#include "wire/bounds.hpp"
+#include "wire/fields.hpp"
 
 namespace hauberk::wire {
 
-namespace limits = base::limits;
-
 class taker {
  public:
+  static constexpr bool is_taking = true;
+
   std::string problem;
 
   bool fail(std::string words) {
@@ -27,81 +27,80 @@ class taker {
   }
   /// True when `got` is at most `most`.
   bool check(const char* what, std::uint64_t got, std::uint64_t most) {
-    if (got <= most) return true;
-    return fail(std::string(what) + " is at most " + std::to_string(most) + ", got " + std::to_string(got));
+    return got <= most || fail(fmt::format("{} is at most {}, got {}", what, most, got));
   }
   bool check_list(const char* what, int got, std::size_t most) {
     return check(what, static_cast<std::uint64_t>(got), most);
   }
   /// True when `count` numbers from `first` on fit in 64 bits.
   bool check_range(const char* what, std::uint64_t first, std::uint64_t count) {
-    if (count <= UINT64_MAX - first) return true;
-    return fail(std::string(what) + " from " + std::to_string(first) + " on do not fit in 64 bits, got " +
-                std::to_string(count) + " of them");
+    return count <= UINT64_MAX - first ||
+           fail(fmt::format("{} from {} on do not fit in 64 bits, got {} of them", what, first, count));
   }
 
-  uuid id(const std::string& from) {
-    uuid made;
-    if (from.size() == made.bytes.size()) {
-      std::copy(from.begin(), from.end(), made.bytes.begin());
-    } else if (!from.empty()) {
-      fail("an id has 16 bytes or none, got " + std::to_string(from.size()));
+  /// Whether a part that may be left out is there. Ask before taking its address, which adds it to the frame.
+  static bool has(bool /*in_struct*/, bool in_frame) { return in_frame; }
+  /// The same for an optional member: its value, or null.
+  template <typename Value>
+  static Value* optional(std::optional<Value>& what, bool in_frame) {
+    return in_frame ? &what.emplace() : nullptr;
+  }
+
+  template <typename Message, typename Number>
+  static void number(Number& what, Message* in, getter<Message, Number> get, setter<Message, Number>) {
+    what = (in->*get)();
+  }
+  /// A byte or an enum, which has 32 bits in the frame.
+  template <typename Small>
+  void small(Small& what, auto* in, auto get, auto, const bound& limit) {
+    if (check(limit.what, (in->*get)(), limit.most)) what = static_cast<Small>((in->*get)());
+  }
+  static void date(std::int64_t& what, auto* in, auto get, auto, std::int64_t last = last_second) {
+    what = std::clamp<std::int64_t>((in->*get)(), 0, last);
+  }
+
+  static void copy(auto& what, const auto* in) { what = *in; }
+  /// A nil id is left out.
+  void id(uuid& what, const std::string* in) {
+    if (in->size() == what.bytes.size()) {
+      std::copy(in->begin(), in->end(), what.bytes.begin());
+    } else if (!in->empty()) {
+      fail(fmt::format("an id has 16 bytes or none, got {}", in->size()));
     }
-    return made;
   }
-  base::seat_id seat(const Seat& from) { return {id(from.process()), from.number()}; }
-  std::string text(const char* what, const std::string& from, std::size_t most) {
-    return check(what, from.size(), most) ? from : std::string();
+  void text(std::string& what, const std::string* in, const bound& limit) {
+    if (check(limit.what, in->size(), limit.most)) what = *in;
   }
-  std::string sha256(const char* what, const std::string& from) {
-    if (from.size() == limits::sha256_bytes) return from;
-    fail(std::string(what) + " has 32 bytes, got " + std::to_string(from.size()));
-    return {};
+  /// A name that OpenSSL has for something: it goes to logs and terminals as it is.
+  void word(std::string& what, const std::string* in, const char* name) {
+    if (std::ranges::any_of(*in, [](char c) { return c < '!' || c > '~'; }))
+      fail(fmt::format("{} has only letters, digits and signs", name));
+    text(what, in, {name, word_bytes_max});
   }
-  std::string name(const std::string& from) {
-    return text("the length of a name", from, limits::name_bytes_max);
+  void sha256(std::string& what, const std::string* in, const char* name) {
+    if (in->size() == limits::sha256_bytes) {
+      what = *in;
+    } else {
+      fail(fmt::format("{} has 32 bytes, got {}", name, in->size()));
+    }
   }
-  std::string address(const std::string& from) {
-    return text("the length of an address", from, limits::address_bytes_max);
-  }
-  std::string card(const std::string& from) {
-    return text("the length of a card", from, limits::card_bytes_max);
-  }
-  std::string reason(const std::string& from) {
-    return text("the length of a reason", from, limits::reason_bytes_max);
-  }
-  replica::protocols protocols(std::uint32_t min, std::uint32_t max) {
-    if (min == 0 || min > max)
-      fail("protocol versions are from 1 on and in order, got " + std::to_string(min) + " to " +
-           std::to_string(max));
-    return {min, max};
-  }
-  std::string ban_text(const std::string& from) {
-    return text("the length of a ban's reason", from, limits::ban_text_bytes_max);
-  }
-  std::string policy(const std::string& from) {
-    return text("the length of a policy", from, limits::policy_bytes_max);
-  }
-  /// An enum whose values are 0 to `last`.
-  template <typename Enum>
-  Enum one_of(const char* what, std::uint32_t from, Enum last) {
-    return check(what, from, static_cast<std::uint64_t>(last)) ? static_cast<Enum>(from) : Enum{};
-  }
-  std::uint8_t weight(std::uint32_t from) {
-    return check("a weight", from, 255) ? static_cast<std::uint8_t>(from) : std::uint8_t{0};
+  /// A SHA-256 or nothing: hexadecimal digits in memory, bytes on the wire.
+  void digest(std::string& hex, const std::string* in) {
+    if (in->empty() || in->size() == limits::sha256_bytes) {
+      hex = base::hex(std::as_bytes(std::span(*in)));
+    } else {
+      fail(fmt::format("a digest has 32 bytes or none, got {}", in->size()));
+    }
   }
 
-  template <typename List, typename Take>
-  auto list(const char* what, const List& from, std::size_t most, const Take& take) {
-    std::vector<decltype(take(from.Get(0)))> made;
-    if (!check_list(what, from.size(), most)) return made;
-    made.reserve(static_cast<std::size_t>(from.size()));
-    for (const auto& item : from) made.push_back(take(item));
-    return made;
+  void list(auto& what, auto* in, const bound& limit, const auto& convert_one) {
+    if (!check_list(limit.what, in->size(), limit.most)) return;
+    what.reserve(static_cast<std::size_t>(in->size()));
+    for (auto& field : *in) convert_one(what.emplace_back(), &field);
   }
-  template <typename List>
-  std::vector<base::seat_id> seats(const char* what, const List& from, std::size_t most) {
-    return list(what, from, most, [this](const Seat& one) { return seat(one); });
+  /// Of structs that have a `convert`.
+  void list(auto& what, auto* in, const bound& limit) {
+    list(what, in, limit, [this](auto& one, auto* field) { convert(*this, one, field); });
   }
 };
 

@@ -134,6 +134,16 @@ TEST(codec, payloads_go_out_and_come_in_without_a_copy) {
   EXPECT_EQ(payloads[0].data() + 6000, received.data() + received.size());
 }
 
+TEST(codec, payloads_that_lie_side_by_side_go_out_as_one_piece) {
+  const auto page = base::buffer::copy("onetwothree");
+  const replica::data run{
+      1, 0, 0, {page.slice(0, 3), page.slice(3, 3), page.slice(6, 5), base::buffer::copy("four")}};
+  const auto frame = encode(replica::envelope{1, run});
+  ASSERT_EQ(frame->payload.size(), 2U);
+  EXPECT_EQ(frame->payload[0].text(), "onetwothree");
+  EXPECT_EQ(frame->payload[1].text(), "four");
+}
+
 TEST(codec, a_few_bytes_do_not_keep_the_whole_receive_block) {
   const auto received =
       inner(bytes_of(*encode(replica::envelope{1, replica::data{1, 0, 0, {base::buffer::copy("few")}}})));
