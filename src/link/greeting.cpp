@@ -65,6 +65,8 @@ std::string plaintext_difference(const link_end& own, const link_end& peer) {
          ", and the link is plaintext";
 }
 
+refusal for_both(errc code, const std::string& words) { return {code, words, words}; }
+
 // The peer's log quotes its text after "the peer says", where "here" could mean either end. So that text has
 // the names.
 refusal seen_from_both(std::string (*words)(const link_end&, const link_end&), const mesh::hello& mine,
@@ -97,9 +99,8 @@ std::string policy_difference(std::string_view here, std::string_view there, con
 }
 
 refusal other_node(const std::string& expected, const mesh::hello& theirs) {
-  const std::string words =
-      quoted(theirs.name) + " is " + std::string(mesh::words_other_node) + ", " + quoted(expected);
-  return {errc::closed, words, words, tls::check::other};
+  return for_both(errc::closed, quoted(theirs.name) + " is " + std::string(mesh::words_other_node) + ", " +
+                                    quoted(expected));
 }
 
 std::string policy_tag(const mesh::hello& mine) {
@@ -118,14 +119,10 @@ std::string printable(std::string_view text, std::size_t most) {
 
 std::optional<refusal> check_hello(const mesh::hello& mine, const mesh::hello& theirs,
                                    const channel& through) {
-  if (theirs.process == mine.process) {
-    const std::string words = "this is " + std::string(mesh::words_itself);
-    return refusal{errc::refused, words, words, tls::check::other};
-  }
-  if (theirs.process.is_nil() || theirs.name.empty()) {
-    const std::string words = "a hello names its process and its member, one of them is empty";
-    return refusal{errc::refused, words, words, tls::check::other};
-  }
+  if (theirs.process == mine.process)
+    return for_both(errc::refused, "this is " + std::string(mesh::words_itself));
+  if (theirs.process.is_nil() || theirs.name.empty())
+    return for_both(errc::refused, "a hello names its process and its member, one of them is empty");
   if (theirs.protocol_min > mine.protocol_max || mine.protocol_min > theirs.protocol_max ||
       theirs.protocol_min > theirs.protocol_max) {
     return seen_from_both(version_difference, mine, theirs, tls::check::version);

@@ -12,9 +12,9 @@
 #include "link/link.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
-#include "base/assert.hpp"
 #include "base/format.hpp"
 #include "link/machine.hpp"
 #include "tls/diagnosis/galera.hpp"
@@ -24,12 +24,40 @@ namespace {
 
 constexpr std::size_t record_bytes = 16 * 1024;  ///< what one TLS record carries
 constexpr std::size_t events_kept = 64;
+constexpr std::size_t greeting_frame_bytes = 64 * 1024;  ///< before the peer is known
+constexpr std::size_t greeting_block_bytes = 8 * 1024;
 
 errc code_of(std::uint32_t reason) {
   return reason <= static_cast<std::uint32_t>(errc::internal) ? static_cast<errc>(reason) : errc::refused;
 }
 
+tls::choice choice_of(const face& by) { return {by.security, policy_tag(by.mine)}; }
+
+const face& first_face(const settings& how, tls::role as) {
+  return as == tls::role::client && how.dials_prepared && how.prepared ? *how.prepared : how;
+}
+
+/// The accepting side always waits for the first bytes, so a silent connection costs no TLS state.
+tls::pipe make_pipe(const settings& how, tls::role as) {
+  if (as == tls::role::server && how.prepared) return tls::pipe({choice_of(how), choice_of(*how.prepared)});
+  const face& by = first_face(how, as);
+  if (!by.security) return {};
+  return as == tls::role::server ? tls::pipe({choice_of(by)})
+                                 : tls::pipe(*by.security, as, policy_tag(by.mine));
+}
+
 }  // namespace
+
+link::machine::machine(settings settings_of_link, tls::role role, std::string peer_address, time_point start)
+    : how(std::move(settings_of_link)),
+      as(role),
+      remote(std::move(peer_address)),
+      pipe(make_pipe(how, role)),
+      by(&first_face(how, role)),
+      latest(start),
+      deadline(start + how.handshake_timeout) {
+  reader.limit(greeting_frame_bytes, greeting_block_bytes);
+}
 
 // ---- input ----
 
@@ -92,8 +120,7 @@ void link::machine::handle(wire::message&& what) {
 }
 
 void link::machine::handle_goodbye(const mesh::goodbye& said) {
-  queue.clear();
-  staged.clear();
+  drop_output();
   const bool is_late = code_of(said.reason) == errc::timed_out && now_in != state::up && !suspicion.empty();
   go_down({code_of(said.reason),
            where() + "the peer says: " + printable(said.text) + (is_late ? ": " + suspicion : "")},
@@ -105,13 +132,12 @@ void link::machine::handle_goodbye(const mesh::goodbye& said) {
 
 bool link::machine::encrypt(std::span<const std::byte> plain) {
   const auto done = pipe.write(plain);
-  if (done) {
-    if (pipe.is_worn()) wear();
-    return true;
+  if (!done) {
+    go_down_unable(done.error());
+    return false;
   }
-  is_cut = true;
-  go_down({done.error().code, where() + done.error().text}, false);
-  return false;
+  if (pipe.is_worn()) wear();
+  return true;
 }
 
 /// Notes how much output has to be written until the bulk frames that are encrypted by now have left.
@@ -178,10 +204,7 @@ void link::machine::renew_keys() {
     return wear();
   }
   rekey_at = latest + by->security->rekey().age;
-  if (const auto done = pipe.renew_keys(); !done) {
-    is_cut = true;
-    go_down({done.error().code, where() + done.error().text}, false);
-  }
+  if (const auto done = pipe.renew_keys(); !done) go_down_unable(done.error());
 }
 
 // ---- ends ----
@@ -199,10 +222,7 @@ void link::machine::go_down(error why, bool told_by_peer, tls::check failed, mes
   now_in = state::down;
   rekey_at = base::never;
   queue.drop_queued();
-  if (is_cut) {
-    queue.clear();
-    staged.clear();
-  }
+  if (is_cut) drop_output();
   deadline = latest;  // `handle_time`, called at once, starts the time for the last words
   events.emplace_back(down{std::move(why), told_by_peer, was_up, failed, remote, called, std::move(told)});
 }
@@ -224,21 +244,42 @@ void link::machine::refuse(const refusal& why) {
   say(last);
 }
 
-silence link::machine::heard_so_far() const {
-  return {as == tls::role::server,
-          now_in == state::securing,
-          pipe.is_encrypted(),
-          has_heard,
-          has_read,
-          peer.has_value(),
-          is_cut,
-          latest - (deadline - how.handshake_timeout),
-          suspicion};
+void link::machine::drop_output() {
+  queue.clear();
+  staged.clear();
+}
+
+/// TLS cannot send any more.
+void link::machine::go_down_unable(const error& why) {
+  is_cut = true;
+  go_down({why.code, where() + why.text}, false);
+}
+
+/// In Galera's protocol the accepting side speaks first, and in ours the dialling side. So a peer with
+/// Galera's protocol dials, finishes the TLS handshake if it has TLS, and waits.
+bool link::machine::is_like_galera() const {
+  constexpr base::duration health_check_max = std::chrono::milliseconds(1500);  // Galera waits 3 s
+  const bool has_spoken = now_in == state::securing ? has_heard : has_read;
+  const base::duration lasted = latest - (deadline - how.handshake_timeout);
+  return as == tls::role::server && !has_spoken && suspicion.empty() && lasted > health_check_max;
+}
+
+/// The end of a sentence about a link whose greeting did not come: what it waited for, and the likely cause.
+std::string link::machine::missing() const {
+  if (now_in == state::up) return {};
+  if (!suspicion.empty()) return ": " + suspicion;
+  if (peer) return ", before its welcome came";
+  std::string stage = now_in == state::securing ? ", in the TLS handshake" : ", before its hello came";
+  if (is_like_galera()) return stage + ": it waited for this side to speak first (a port monitor?)";
+  if (now_in != state::securing && pipe.is_encrypted()) return stage;
+  const bool has_only_looked = is_cut && as == tls::role::server && !has_heard;
+  return stage + (has_only_looked ? " (it said nothing: a port scan or a health check?)"
+                                  : " (has it stopped, or is socket.ssl not the same there?)");
 }
 
 void link::machine::go_down_cut(const std::string& words) {
   is_cut = true;
-  const bool is_foreign = now_in != state::up && is_like_galera(heard_so_far());
+  const bool is_foreign = now_in != state::up && is_like_galera();
   go_down({errc::closed, where() + words + missing()}, false,
           is_foreign ? tls::check::foreign : tls::check::other);
 }
@@ -267,9 +308,7 @@ void link::handle_end(std::string reason) {
   machine& my = *machine_;
   if (my.now_in == state::down) {
     my.is_cut = true;
-    my.queue.clear();
-    my.staged.clear();
-    return;
+    return my.drop_output();
   }
   my.go_down_cut(reason.empty() ? "the peer closed the connection without a goodbye"
                                 : "the connection broke: " + reason);

@@ -3,33 +3,17 @@
 
 #include <deque>
 #include <memory>
-#include <utility>
 
-#include "link/faces.hpp"
 #include "link/greeting.hpp"
 #include "link/link.hpp"
 #include "link/outbox.hpp"
-#include "link/silence.hpp"
 
 namespace hauberk::link {
 
 enum class state { securing, greeting, up, down };
 
 struct link::machine {
-  static constexpr std::size_t greeting_frame_bytes = std::size_t{64} * 1024;  ///< before the peer is known
-  static constexpr std::size_t greeting_block_bytes = std::size_t{8} * 1024;
-
-  machine(settings settings_of_link, tls::role role, std::string peer_address, time_point start)
-      : how(std::move(settings_of_link)),
-        as(role),
-        remote(std::move(peer_address)),
-        pipe(make_pipe(how, role)),
-        by(&first_face(how, role)),
-        reader(greeting_block_bytes),
-        latest(start),
-        deadline(start + how.handshake_timeout) {
-    reader.limit(greeting_frame_bytes, greeting_block_bytes);
-  }
+  machine(settings settings_of_link, tls::role role, std::string peer_address, time_point start);
 
   // Input.
   void advance();
@@ -65,8 +49,10 @@ struct link::machine {
   [[nodiscard]] std::string where() const {
     return (as == tls::role::client ? "link to " : "link from ") + remote + ": ";
   }
-  [[nodiscard]] silence heard_so_far() const;
-  [[nodiscard]] std::string missing() const { return now_in == state::up ? "" : words_for(heard_so_far()); }
+  [[nodiscard]] bool is_like_galera() const;
+  [[nodiscard]] std::string missing() const;
+  void drop_output();
+  void go_down_unable(const error& why);
   void go_down_cut(const std::string& words);
   void go_down_failed(const error& why) {
     go_down({why.code, where() + why.text}, pipe.told_by_peer(), pipe.failed_check());

@@ -46,21 +46,6 @@ bool outbox::begin_next() {
   return begun_ != nullptr;
 }
 
-// From the next piece that is not empty on. What begins where the run ends is of the same block: each block
-// has its own head in front.
-void outbox::begin_run() {
-  for (; piece_ < begun_->payload.size(); ++piece_) {
-    const auto next = begun_->payload[piece_].bytes();
-    if (run_.empty()) {
-      run_ = next;
-    } else if (next.data() == run_.data() + run_.size()) {
-      run_ = {run_.data(), run_.size() + next.size()};
-    } else {
-      return;
-    }
-  }
-}
-
 std::span<const std::byte> outbox::front() {
   if (begun_ == nullptr && !begin_next()) return {};
   return run_;
@@ -70,7 +55,7 @@ void outbox::take(std::size_t bytes) {
   HAUBERK_ASSERT(begun_ != nullptr && bytes <= front().size(), "no more is taken than is in front");
   run_ = run_.subspan(bytes);
   queued_bytes_ -= bytes;
-  if (run_.empty()) begin_run();
+  while (run_.empty() && piece_ < begun_->payload.size()) run_ = begun_->payload[piece_++].bytes();
   if (!run_.empty()) return;
   if (begun_->is_bulk) finished_bulk_bytes_ += begun_->bytes;
   begun_.reset();

@@ -42,7 +42,6 @@ class outbox {
   };
 
   bool begin_next();
-  void begin_run();
 
   std::deque<frame_ptr> control_, bulk_;  ///< a replaced control frame leaves a null in its place
   std::uint64_t control_first_ = 0;       ///< the number of the frame at the front of `control_`

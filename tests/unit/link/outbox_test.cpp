@@ -1,4 +1,4 @@
-// The outbox's runs of bytes: whole frames in order, with as few runs as the memory allows.
+// The outbox's runs of bytes: whole frames in order, and without a copy.
 #include "link/outbox.hpp"
 
 #include <gtest/gtest.h>
@@ -33,7 +33,7 @@ std::vector<std::string> runs_of(outbox& from, std::size_t step) {
   return runs;
 }
 
-TEST(Outbox, SendsPayloadsThatLieSideBySideInOneRun) {
+TEST(Outbox, SendsPayloadsFromWhereTheyLie) {
   const auto page = base::buffer::copy(std::string_view("onetwothree"));
   const auto other = base::buffer::copy(std::string_view("four"));
   for (const std::size_t step : {1U, 4U, 100U}) {
