@@ -1,57 +1,64 @@
 // The words of `errc` and what a caller can do about each.
 #include "hauberk/error.hpp"
 
+#include <optional>
+
 #include "hauberk/export.hpp"
 
 namespace hauberk {
 namespace {
 
-const char* words(errc code) {
+struct meaning {
+  const char* words;
+  std::optional<condition> remedy{};
+};
+
+meaning meaning_of(errc code) {
   switch (code) {
     case errc::ok:
-      return "no error";
+      return {"no error"};
     case errc::not_primary:
-      return "not in the primary component";
+      return {"not in the primary component", condition::retry};
     case errc::window_full:
-      return "the send window is full";
+      return {"the send window is full", condition::retry};
     case errc::payload_too_large:
-      return "the payload is too large";
+      return {"the payload is too large", condition::reconfigure};
     case errc::timed_out:
-      return "timed out";
+      return {"timed out", condition::retry};
     case errc::bad_option:
-      return "bad option";
+      return {"bad option", condition::reconfigure};
     case errc::bad_file:
-      return "bad file";
+      return {"bad file", condition::reconfigure};
     case errc::bad_certificate:
-      return "bad certificate";
+      return {"bad certificate", condition::reconfigure};
     case errc::address_in_use:
-      return "address in use";
+      return {"address in use", condition::reconfigure};
     case errc::bad_address:
-      return "bad address";
+      return {"bad address", condition::reconfigure};
     case errc::name_in_use:
-      return "the member name is in use";
+      return {"the member name is in use", condition::reconfigure};
     case errc::refused:
-      return "refused by the group";
+      return {"refused by the group", condition::reconfigure};
     case errc::state_transfer_needed:
-      return "a full state transfer is needed";
+      return {"a full state transfer is needed", condition::rejoin};
     case errc::evicted:
-      return "evicted from the group";
+      return {"evicted from the group", condition::rejoin};
     case errc::closed:
-      return "closed";
+      return {"closed", condition::rejoin};
     case errc::superseded:
-      return "superseded by another change";
+      return {"superseded by another change", condition::retry};
     case errc::internal:
-      return "internal error";
+      return {"internal error"};
     case errc::interrupted:
-      return "interrupted by the program";
+      return {"interrupted by the program"};
   }
-  return "unknown error";
+  return {"unknown error"};
 }
 
 class codes final : public std::error_category {
  public:
   const char* name() const noexcept override { return "hauberk"; }
-  std::string message(int value) const override { return words(static_cast<errc>(value)); }
+  std::string message(int value) const override { return meaning_of(static_cast<errc>(value)).words; }
 };
 
 class conditions final : public std::error_category {
@@ -69,32 +76,8 @@ class conditions final : public std::error_category {
     return "unknown condition";
   }
   bool equivalent(const std::error_code& code, int value) const noexcept override {
-    if (code.category() != hauberk::error_category()) return false;
-    switch (static_cast<errc>(code.value())) {
-      case errc::not_primary:
-      case errc::window_full:
-      case errc::timed_out:
-      case errc::superseded:
-        return static_cast<condition>(value) == condition::retry;
-      case errc::payload_too_large:
-      case errc::bad_option:
-      case errc::bad_file:
-      case errc::bad_certificate:
-      case errc::address_in_use:
-      case errc::bad_address:
-      case errc::name_in_use:
-      case errc::refused:
-        return static_cast<condition>(value) == condition::reconfigure;
-      case errc::state_transfer_needed:
-      case errc::evicted:
-      case errc::closed:
-        return static_cast<condition>(value) == condition::rejoin;
-      case errc::ok:
-      case errc::internal:
-      case errc::interrupted:
-        return false;
-    }
-    return false;
+    return code.category() == hauberk::error_category() &&
+           meaning_of(static_cast<errc>(code.value())).remedy == static_cast<condition>(value);
   }
 };
 

@@ -18,21 +18,16 @@ book_entry* book::obtain(const std::string& address, time_point due,
   return &made;
 }
 
-std::uint64_t book::begin(const std::string& address, book_entry& entry) {
-  entry.pending = ++token_last_;
+std::uint64_t book::begin(book_entry& entry) {
   ++entry.attempts;
-  dials_[entry.pending] = address;
-  return entry.pending;
+  return entry.pending = ++token_last_;
 }
 
 std::optional<std::string> book::finish(std::uint64_t token) {
-  const auto dial = dials_.extract(token);
-  if (!dial) return std::nullopt;
-  const std::string& address = dial.mapped();
-  book_entry* entry = find(address);
-  if (entry == nullptr || entry->pending != token) return std::nullopt;
-  entry->pending = 0;
-  return address;
+  const auto dialled = std::ranges::find(entries_, token, [](const auto& at) { return at.second.pending; });
+  if (token == 0 || dialled == entries_.end()) return std::nullopt;
+  dialled->second.pending = 0;
+  return dialled->first;
 }
 
 base::duration book::pause(const book_entry& entry) {

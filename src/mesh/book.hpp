@@ -51,7 +51,7 @@ class book {
                                    const std::function<bool(const uuid&)>& is_linked);
 
   /// Starts a dial: gives its token.
-  [[nodiscard]] std::uint64_t begin(const std::string& address, book_entry& entry);
+  [[nodiscard]] std::uint64_t begin(book_entry& entry);
   /// The address dialled with this token, which is over now; nothing when it was dropped meanwhile.
   [[nodiscard]] std::optional<std::string> finish(std::uint64_t token);
 
@@ -72,7 +72,6 @@ class book {
   base::duration retry_min_, retry_max_;
   base::random chance_;
   entries entries_;
-  std::map<std::uint64_t, std::string> dials_;
   std::uint64_t token_last_ = 0;
 };
 

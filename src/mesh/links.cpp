@@ -211,7 +211,7 @@ void mesh::machine::dial_again(const uuid& owner, process_state& process) {
 void mesh::machine::begin_dial(const std::string& address, book_entry& entry, bool may_fall_back) {
   const bool falls_back = std::exchange(entry.falls_back, false) && may_fall_back;
   entry.is_prepared = allowed && allowed->prepared && !falls_back;
-  const std::uint64_t token = addresses.begin(address, entry);
+  const std::uint64_t token = addresses.begin(entry);
   const auto owner = entry.is_guess ? processes.find(entry.owner) : processes.end();
   effects.emplace_back(
       dial{token, address, entry.is_prepared, owner == processes.end() ? "" : owner->second.name});

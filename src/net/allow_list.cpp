@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <boost/asio/ip/address.hpp>
-#include <charconv>
 #include <optional>
+
+#include "base/options.hpp"
 
 namespace hauberk::net {
 namespace {
@@ -40,15 +41,12 @@ result<allow_list> allow_list::read(const std::vector<std::string>& entries) {
       made.names_.push_back(entry);
       continue;
     }
-    unsigned bits = address->bits_max;
-    if (slash != std::string::npos) {
-      const char* const end = entry.data() + entry.size();
-      const auto [at, problem] = std::from_chars(entry.data() + slash + 1, end, bits);
-      if (problem != std::errc() || at != end || bits > address->bits_max)
-        return error(errc::bad_option, "'" + entry + "' is not a network: expected 0 to " +
-                                           std::to_string(address->bits_max) + " after the slash");
-    }
-    made.networks_.push_back({address->bytes, bits + (128 - address->bits_max)});
+    const auto bits =
+        slash == std::string::npos ? address->bits_max : base::options::parse_number(entry.substr(slash + 1));
+    if (!bits || *bits > address->bits_max)
+      return error(errc::bad_option, "'" + entry + "' is not a network: expected 0 to " +
+                                         std::to_string(address->bits_max) + " after the slash");
+    made.networks_.push_back({address->bytes, static_cast<unsigned>(*bits) + (128 - address->bits_max)});
   }
   return made;
 }

@@ -23,9 +23,6 @@ constexpr int turns_max = 4;
 // So much at once is long work: 10 to 20 us for TLS.
 constexpr std::size_t many_bytes = 32 * 1024;
 
-asio::const_buffer as_buffer(std::span<const std::byte> bytes) { return {bytes.data(), bytes.size()}; }
-asio::mutable_buffer as_buffer(std::span<std::byte> bytes) { return {bytes.data(), bytes.size()}; }
-
 link::settings settings_for(const hub& shared, const transport::adaption& adapt) {
   link::settings made = shared.make_link_settings();
   if (adapt) adapt(made);
@@ -126,12 +123,10 @@ std::optional<round_trip_times> connection::round_trip() {
 }
 
 void connection::wake() {
-  asio::post(socket_.get_executor(), [self = shared_from_this()] { self->look_into_inbox(); });
-}
-
-void connection::look_into_inbox() {
-  (void)take_inbox(true);
-  advance();
+  asio::post(socket_.get_executor(), [self = shared_from_this()] {
+    (void)self->take_inbox(true);
+    self->advance();
+  });
 }
 
 /// False when all was left there, since a review comes first and was not wanted now.
@@ -199,7 +194,7 @@ boost::system::error_code connection::read(int turns) {
   std::optional<pool::long_work> decrypting;
   for (int turn = 0; turn < turns && !link_.is_down(); ++turn) {
     const auto space = link_.input_space();
-    const std::size_t count = socket_.read_some(as_buffer(space), end);
+    const std::size_t count = socket_.read_some(asio::buffer(space.data(), space.size()), end);
     if (end) break;
     if (!decrypting && is_long(count)) decrypting.emplace(hub_.threads);
     link_.handle_input(transport::now(), count);
@@ -257,7 +252,7 @@ void connection::write() {
     }
     if (!encrypting && is_long(bytes.size())) encrypting.emplace(hub_.threads);
     boost::system::error_code problem;
-    const std::size_t count = socket_.write_some(as_buffer(bytes), problem);
+    const std::size_t count = socket_.write_some(asio::buffer(bytes.data(), bytes.size()), problem);
     if (would_block(problem)) return wait_writable();
     if (problem) {  // the peer may have said why before it closed: that is still there to be read
       boost::system::error_code end;

@@ -39,7 +39,6 @@ class connection : public std::enable_shared_from_this<connection> {
  private:
   [[nodiscard]] bool put(std::vector<outgoing> frames);
   void wake();
-  void look_into_inbox();
   bool take_inbox(bool with_review);
   void wait_readable();
   void read_after_pause();

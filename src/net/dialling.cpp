@@ -103,7 +103,10 @@ void dialling::try_next() {
     });
     return;
   }
-  fail();
+  // A refusal may be taken for a death, so it counts only when no other address left room for doubt.
+  if (saw_late_) return fail(dial_failure::timed_out, reasons_);
+  if (saw_refusal_ && !saw_distant_trouble_) return fail(dial_failure::refused, reasons_);
+  fail(dial_failure::unreachable, reasons_);
 }
 
 void dialling::on_timer() {
@@ -163,13 +166,6 @@ void dialling::succeed() {
   mark_.end();  // the connection has its own
   hub_.add(id, made);
   made->start();
-}
-
-// A refusal may be taken for a death, so it counts only when no other address left room for doubt.
-void dialling::fail() {
-  if (saw_late_) return fail(dial_failure::timed_out, reasons_);
-  if (saw_refusal_ && !saw_distant_trouble_) return fail(dial_failure::refused, reasons_);
-  fail(dial_failure::unreachable, reasons_);
 }
 
 void dialling::fail(dial_failure why, const std::string& reason) {

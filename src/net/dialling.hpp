@@ -27,7 +27,6 @@ class dialling : public std::enable_shared_from_this<dialling> {
   void note(const boost::system::error_code& problem, bool late);
   void pass_over(const std::string& reason);
   void succeed();
-  void fail();
   void fail(dial_failure why, const std::string& reason);
 
   hub& hub_;

@@ -86,11 +86,6 @@ void listener::stop() {
   });
 }
 
-std::uint16_t listener::port() const {
-  boost::system::error_code ignored;
-  return acceptor_.local_endpoint(ignored).port();
-}
-
 void listener::wait() {
   if (is_stopped_) return;
   acceptor_.async_wait(tcp::acceptor::wait_read,

@@ -21,7 +21,7 @@ class listener : public std::enable_shared_from_this<listener> {
   result<void> open(const tcp::endpoint& at, const std::string& written, bool also_v4);
   void start();
   void stop();
-  [[nodiscard]] std::uint16_t port() const;
+  [[nodiscard]] std::uint16_t port() const { return at_.port(); }
 
  private:
   void wait();

@@ -36,7 +36,6 @@ struct transport::inside {
   timer alarm;
   std::uint64_t alarm_number = 0;  // on the engine's strand: tells an alarm from the one that replaced it
   std::vector<std::shared_ptr<listener>> listeners;
-  std::uint16_t port = 0;
   std::optional<asio::executor_work_guard<asio::io_context::executor_type>> work;
 
   result<void> listen(const std::string& written);
@@ -64,10 +63,10 @@ result<void> transport::inside::listen(const std::string& written) {
   auto found = endpoints_of(context, written);
   if (!found) return found.error();
   for (tcp::endpoint at : *found) {
-    if (at.port() == 0) at.port(port);  // a name with two addresses gets one port
+    if (at.port() == 0) at.port(shared.port);  // a name with two addresses gets one port
     auto made = bind(at, written);
     if (!made) return made.error();
-    if (port == 0) shared.port = port = (*made)->port();
+    if (shared.port == 0) shared.port = (*made)->port();
     shared.listening.push_back(at.address());
     listeners.push_back(std::move(*made));
   }
@@ -122,7 +121,7 @@ void transport::stop_listening() {
   for (const auto& each : inside_->listeners) each->stop();
 }
 
-std::uint16_t transport::port() const { return inside_->port; }
+std::uint16_t transport::port() const { return inside_->shared.port; }
 
 void transport::dial(std::uint64_t token, std::string address, bool prepared) {
   dial(token, std::move(address), [prepared](link::settings& how) { how.dials_prepared = prepared; });

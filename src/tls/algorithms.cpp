@@ -8,28 +8,14 @@
 namespace hauberk::tls {
 namespace {
 
-enum class kind { suite, cipher };
-struct allowed_name {
-  std::string_view name;
-  kind is;
-};
-
 // Authenticated encryption with forward secrecy, nothing else. The order is the order of preference.
-constexpr std::array<allowed_name, 13> allowed{{
-    {"TLS_AES_128_GCM_SHA256", kind::suite},
-    {"TLS_AES_256_GCM_SHA384", kind::suite},
-    {"TLS_CHACHA20_POLY1305_SHA256", kind::suite},
-    {"TLS_AES_128_CCM_SHA256", kind::suite},
-    {"ECDHE-ECDSA-AES128-GCM-SHA256", kind::cipher},
-    {"ECDHE-RSA-AES128-GCM-SHA256", kind::cipher},
-    {"ECDHE-ECDSA-AES256-GCM-SHA384", kind::cipher},
-    {"ECDHE-RSA-AES256-GCM-SHA384", kind::cipher},
-    {"ECDHE-ECDSA-CHACHA20-POLY1305", kind::cipher},
-    {"ECDHE-RSA-CHACHA20-POLY1305", kind::cipher},
-    {"DHE-RSA-AES128-GCM-SHA256", kind::cipher},
-    {"DHE-RSA-AES256-GCM-SHA384", kind::cipher},
-    {"DHE-RSA-CHACHA20-POLY1305", kind::cipher},
-}};
+constexpr std::array<std::string_view, 13> allowed{
+    "TLS_AES_128_GCM_SHA256",        "TLS_AES_256_GCM_SHA384",        "TLS_CHACHA20_POLY1305_SHA256",
+    "TLS_AES_128_CCM_SHA256",        "ECDHE-ECDSA-AES128-GCM-SHA256", "ECDHE-RSA-AES128-GCM-SHA256",
+    "ECDHE-ECDSA-AES256-GCM-SHA384", "ECDHE-RSA-AES256-GCM-SHA384",   "ECDHE-ECDSA-CHACHA20-POLY1305",
+    "ECDHE-RSA-CHACHA20-POLY1305",   "DHE-RSA-AES128-GCM-SHA256",     "DHE-RSA-AES256-GCM-SHA384",
+    "DHE-RSA-CHACHA20-POLY1305",
+};
 
 // What people write, upper case, and OpenSSL's name for it.
 constexpr std::array<std::array<std::string_view, 2>, 15> group_names{{
@@ -69,6 +55,13 @@ constexpr std::size_t strict_signatures = 2;  // the first ones: of keys on P-25
 bool contains(std::string_view text, std::string_view part) {
   return text.find(part) != std::string_view::npos;
 }
+
+bool is_among(const auto& names, std::string_view name) {
+  return std::ranges::find(names, name) != names.end();
+}
+
+/// Of TLS 1.3.
+bool is_suite(std::string_view name) { return name.starts_with("TLS_"); }
 
 std::string upper(std::string_view text) {
   std::string made(text);
@@ -124,13 +117,6 @@ bool looks_like_a_cipher(std::string_view name) {
          std::any_of(parts.begin(), parts.end(), [&](auto part) { return contains(name, part); });
 }
 
-std::string_view nearest(std::string_view name) {
-  return std::min_element(
-             allowed.begin(), allowed.end(),
-             [&](const auto& a, const auto& b) { return distance(name, a.name) < distance(name, b.name); })
-      ->name;
-}
-
 /// Who is given advice: what a node may speak, and what its key can sign.
 struct asker {
   bool only_old = false;  ///< socket.ssl_max_version=1.2
@@ -147,9 +133,10 @@ struct asker {
 /// The allowed name that comes nearest in strength. Of TLS 1.3, whose names fit every key, unless the node is
 /// told to speak 1.2: whoever takes the advice should not leave TLS 1.3 by it.
 std::string replacement(std::string_view name, const asker& who) {
-  const std::string_view near = nearest(name);
-  const bool is_near = distance(name, near) <= 3 || (name.starts_with("TLS_") && !contains(name, "WITH"));
-  if (is_near && near.starts_with("TLS_") && !who.only_old && !who.is_strict) return std::string(near);
+  const std::string_view near =
+      std::ranges::min(allowed, {}, [&](std::string_view one) { return distance(name, one); });
+  const bool is_near = distance(name, near) <= 3 || (is_suite(name) && !contains(name, "WITH"));
+  if (is_near && is_suite(near) && !who.only_old && !who.is_strict) return std::string(near);
   const bool is_cipher = looks_like_a_cipher(name);
   const bool is_strong =
       is_cipher && contains(name, "256") && !contains(name, "AES128") && !contains(name, "AES_128");
@@ -182,14 +169,11 @@ error refuse_cipher(const std::string& written, const asker& who) {
 result<void> read_ciphers(const settings& from, const asker& who, algorithms& into) {
   for (const std::string& written : split(from.ciphers)) {
     const std::string name = upper(written);
-    const auto* found =
-        std::find_if(allowed.begin(), allowed.end(), [&](const auto& a) { return a.name == name; });
-    if (found == allowed.end()) return refuse_cipher(written, who);
+    if (!is_among(allowed, name)) return refuse_cipher(written, who);
     if (from.rules == profile::strict && !contains(name, "GCM"))
       return bad_cipher(written, "socket.ssl_profile=strict takes AES-GCM only", "TLS_AES_256_GCM_SHA384");
-    auto& list = found->is == kind::suite ? into.suites : into.ciphers;
-    if (std::find(list.begin(), list.end(), name) != list.end()) continue;
-    list.push_back(name);
+    if (is_among(into.written, name)) continue;
+    (is_suite(name) ? into.suites : into.ciphers).push_back(name);
     into.written.push_back(name);
   }
   return {};
@@ -266,12 +250,12 @@ result<void> settle_versions(const settings& from, const asker& who, algorithms&
 /// Our defaults where nothing was written; the written list then is what they stand for.
 void fill_defaults(const settings& from, algorithms& into) {
   if (!into.written.empty()) return;
-  for (const auto& [name, is] : allowed) {
+  for (const std::string_view name : allowed) {
     if (contains(name, "CCM") || name.starts_with("DHE")) continue;
     if (from.rules == profile::strict && !contains(name, "GCM")) continue;
-    const bool spoken = is == kind::suite ? into.version_max == 13 : into.version_min == 12;
+    const bool spoken = is_suite(name) ? into.version_max == 13 : into.version_min == 12;
     if (!spoken) continue;
-    (is == kind::suite ? into.suites : into.ciphers).emplace_back(name);
+    (is_suite(name) ? into.suites : into.ciphers).emplace_back(name);
     into.written.emplace_back(name);
   }
 }
@@ -286,10 +270,7 @@ result<void> read_groups(const settings& from, algorithms& into) {
   }
   if (names.size() > 32) return error(errc::bad_option, "socket.ssl_groups: expected at most 32 names");
   for (const std::string& written : names) {
-    const std::string name = upper(written);
-    const auto* known =
-        std::find_if(group_names.begin(), group_names.end(), [&](const auto& g) { return g[0] == name; });
-    const std::string group = known != group_names.end() ? std::string((*known)[1]) : written;
+    const std::string group = group_name(written);
     if (strict && group != "P-256" && group != "P-384") {
       return error(errc::bad_option,
                    "socket.ssl_groups: \"" + written +
@@ -300,8 +281,7 @@ result<void> read_groups(const settings& from, algorithms& into) {
       return error(errc::bad_option,
                    "socket.ssl_groups: \"" + written + "\" is not a name: expected a list like X25519:P-256");
     }
-    if (std::find(into.groups.begin(), into.groups.end(), group) == into.groups.end())
-      into.groups.push_back(group);
+    if (!is_among(into.groups, group)) into.groups.push_back(group);
   }
   return {};
 }
@@ -341,8 +321,7 @@ result<void> read_signatures(const settings& from, algorithms& into) {
     const auto* const found =
         std::find_if(signature_names.begin(), end, [&](std::string_view one) { return upper(one) == name; });
     if (found == end) return refuse_signature(written, is_strict);
-    if (std::ranges::find(into.signatures, *found) == into.signatures.end())
-      into.signatures.emplace_back(*found);
+    if (!is_among(into.signatures, *found)) into.signatures.emplace_back(*found);
   }
   if (into.signatures.empty()) into.signatures = usual;
   into.signatures_are_default = into.signatures == usual;
@@ -356,10 +335,9 @@ std::string algorithms::versions_text() const {
 }
 
 bool has_only_refused_old_names(std::string_view ciphers) {
-  const std::vector<std::string> names = split(upper(std::string(ciphers)));
+  const std::vector<std::string> names = split(upper(ciphers));
   return !names.empty() && std::ranges::none_of(names, [](const std::string& name) {
-    return name.starts_with("TLS_") ||
-           std::ranges::any_of(allowed, [&](const auto& one) { return one.name == name; });
+    return is_suite(name) || is_among(allowed, name);
   });
 }
 

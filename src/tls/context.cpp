@@ -36,21 +36,19 @@ namespace {
 
 constexpr long chain_bytes_max = 64 * 1024L;  // what a peer may send us as its chain
 
-error in_option(std::error_code why, const char* option, const std::string& file, const std::string& what) {
-  return {why, std::string(option) + ": " + file + ": " + what};
+error unusable(const settings& from, const std::string& what, std::error_code why = errc::bad_certificate) {
+  return {why, "socket.ssl_cert: " + from.cert_file + ": " + what};
 }
 
 result<void> check_dates(const settings& from, const certificate& own, std::int64_t now) {
   const std::string today = " (it is " + date_text(now) + " here)";
   if (now > own.not_after) {
-    return in_option(
-        errc::bad_certificate, "socket.ssl_cert", from.cert_file,
-        "certificate " + own.subject + " expired on " + date_text(own.not_after) + today + ": renew it");
+    return unusable(from, "certificate " + own.subject + " expired on " + date_text(own.not_after) + today +
+                              ": renew it");
   }
   if (now < own.not_before) {
-    return in_option(errc::bad_certificate, "socket.ssl_cert", from.cert_file,
-                     "certificate " + own.subject + " is not valid before " + date_text(own.not_before) +
-                         today + ": check the clock, or wait");
+    return unusable(from, "certificate " + own.subject + " is not valid before " + date_text(own.not_before) +
+                              today + ": check the clock, or wait");
   }
   return {};
 }
@@ -76,13 +74,11 @@ void apply_rules(X509_VERIFY_PARAM* rules, const settings& from, bool looks_up) 
 x509_store_ptr make_store(const material& read, const std::vector<list_in_force>& revoked,
                           const settings& from) {
   x509_store_ptr store(X509_STORE_new());
-  if (store == nullptr) return nullptr;
-  for (const x509_ptr& anchor : read.anchors) {
-    if (X509_STORE_add_cert(store.get(), anchor.get()) != 1) return nullptr;
-  }
-  for (const list_in_force& one : revoked) {
-    if (X509_STORE_add_crl(store.get(), one.list.get()) != 1) return nullptr;
-  }
+  HAUBERK_ASSERT(store != nullptr, "out of memory");
+  for (const x509_ptr& anchor : read.anchors)
+    HAUBERK_ASSERT(X509_STORE_add_cert(store.get(), anchor.get()) == 1, "out of memory");
+  for (const list_in_force& one : revoked)
+    HAUBERK_ASSERT(X509_STORE_add_crl(store.get(), one.list.get()) == 1, "out of memory");
   find_issuers_by_signature(store.get());
   apply_rules(X509_STORE_get0_param(store.get()), from, !revoked.empty());
   return store;
@@ -92,8 +88,7 @@ x509_store_ptr make_store(const material& read, const std::vector<list_in_force>
 result<void> check_own_chain(const settings& from, const material& read, const certificate& own,
                              std::int64_t now, X509_STORE* store, bool looks_up) {
   if (const std::string why = objection(read.own.get(), read.shared_pair, from.rules); !why.empty()) {
-    return in_option(errc::bad_certificate, "socket.ssl_cert", from.cert_file,
-                     "certificate " + own.subject + " cannot be used: " + why);
+    return unusable(from, "certificate " + own.subject + " cannot be used: " + why);
   }
   STACK_OF(X509)* untrusted = sk_X509_new_null();
   HAUBERK_ASSERT(untrusted != nullptr, "out of memory");
@@ -115,8 +110,8 @@ result<void> check_own_chain(const settings& from, const material& read, const c
     });
     if (X509_verify_cert(check.get()) == 1) continue;
     const bool lacks_ca = from.ca_file.empty() && is_issuer_trouble(X509_STORE_CTX_get_error(check.get()));
-    good = in_option(
-        errc::bad_certificate, "socket.ssl_cert", from.cert_file,
+    good = unusable(
+        from,
         lacks_ca
             ? "certificate " + own.subject + " is signed by " + own.issuer +
                   ": set socket.ssl_ca to the file with that CA's certificate (without socket.ssl_ca a "
@@ -211,8 +206,7 @@ result<ssl_ctx_ptr> make_ctx(const context::state::source& by, X509_STORE* store
   const bool taken = SSL_CTX_use_cert_and_key(ctx.get(), read.own.get(), read.key.get(), chain, 1) == 1;
   sk_X509_free(chain);
   if (!taken) {
-    return in_option(errc::bad_certificate, "socket.ssl_cert", from.cert_file,
-                     "OpenSSL does not take certificate and key: " + take_openssl_reason());
+    return unusable(from, "OpenSSL does not take certificate and key: " + take_openssl_reason());
   }
   return ctx;
 }
@@ -233,7 +227,7 @@ result<void> fill(context::state& made, X509_STORE* store, chosen_lists&& chosen
 
 /// The signature that a key of ours makes, with its shortest digest; nothing where TLS 1.3 has no name for
 /// it.
-std::string_view signature_by(const EVP_PKEY* key) {
+std::string_view signature_by(std::string_view key) {
   static constexpr std::array<std::array<std::string_view, 2>, 7> names{
       {{"EC P-256", "ecdsa_secp256r1_sha256"},
        {"EC P-384", "ecdsa_secp384r1_sha384"},
@@ -242,9 +236,8 @@ std::string_view signature_by(const EVP_PKEY* key) {
        {"ED448", "ed448"},
        {"RSA-PSS", "rsa_pss_pss_sha256"},
        {"RSA", "rsa_pss_rsae_sha256"}}};
-  const std::string words = key_words(key);
   for (const auto& [kind, name] : names)
-    if (words.starts_with(kind)) return name;
+    if (key.starts_with(kind)) return name;
   return {};
 }
 
@@ -253,25 +246,23 @@ result<void> check_chain_size(const settings& from, const material& read) {
   long bytes = i2d_X509(read.own.get(), nullptr) + framing_bytes;
   for (const x509_ptr& issuer : read.intermediates) bytes += i2d_X509(issuer.get(), nullptr) + framing_bytes;
   if (bytes <= chain_bytes_max) return {};
-  return in_option(errc::bad_certificate, "socket.ssl_cert", from.cert_file,
-                   "its chain of " + std::to_string(read.intermediates.size() + 1) +
-                       " certificates has more than the 64 KiB that peers accept: keep only this node's "
-                       "certificate and its intermediate CAs there");
+  return unusable(from, "its chain of " + std::to_string(read.intermediates.size() + 1) +
+                            " certificates has more than the 64 KiB that peers accept: keep only this node's "
+                            "certificate and its intermediate CAs there");
 }
 
 /// Lists that our key cannot serve are a mistake that would show only at the peer.
 result<void> check_key_type(const settings& from, const material& read, const algorithms& spoken) {
   const auto without_digest = [](std::string_view name) { return name.substr(0, name.find("_sha")); };
-  const std::string_view own = signature_by(read.key.get());
+  const std::string key = key_words(read.key.get());
+  const std::string_view own = signature_by(key);
   const bool can_sign = std::ranges::any_of(spoken.signatures, [&](const std::string& name) {
     return own.empty() || without_digest(name) == without_digest(own);
   });
   if (!can_sign)
-    return error(errc::bad_option, "socket.ssl_sigalgs: no name in the list fits the " +
-                                       key_words(read.key.get()) + " key in socket.ssl_key: add " +
-                                       std::string(own));
+    return error(errc::bad_option, "socket.ssl_sigalgs: no name in the list fits the " + key +
+                                       " key in socket.ssl_key: add " + std::string(own));
   if (spoken.version_max != 12) return {};
-  const std::string key = key_words(read.key.get());
   const bool rsa = key.starts_with("RSA");
   const bool fits = std::any_of(spoken.ciphers.begin(), spoken.ciphers.end(), [&](const std::string& name) {
     return rsa == (name.find("ECDSA") == std::string::npos);
@@ -319,7 +310,6 @@ result<context> context::load(const settings& from, std::int64_t now, const base
   for (const x509_ptr& anchor : read->anchors) made->trusted.push_back(describe(anchor.get()));
   if (auto good = check_dates(from, made->own, now); !good) return good.error();
   const x509_store_ptr store = make_store(*read, chosen.all, from);
-  HAUBERK_ASSERT(store != nullptr, "out of memory");
   if (auto good = check_own_chain(from, *read, made->own, now, store.get(), !chosen.all.empty()); !good)
     return good.error();
   if (auto good = check_key_type(from, *read, *spoken); !good) return good.error();
@@ -340,9 +330,9 @@ result<context> context::load(const settings& from, std::int64_t now, const base
                                                                    std::move(issuers)});
   if (auto good = fill(*made, store.get(), std::move(chosen)); !good) return good.error();
   if (auto good = rehearse(*made, made->from->read.key.get(), now); !good)
-    return in_option(
-        good.error().code, "socket.ssl_cert", from.cert_file,
-        "certificate " + made->own.subject + " cannot be used in TLS here: " + good.error().text);
+    return unusable(from,
+                    "certificate " + made->own.subject + " cannot be used in TLS here: " + good.error().text,
+                    good.error().code);
   return context(std::move(made));
 }
 
@@ -352,8 +342,7 @@ context context::with_lists(const std::vector<base::buffer>& told) const {
   made->from = state_->from;
   chosen_lists chosen = choose_lists(made->from->on_file, told, made->from->read);
   const x509_store_ptr store = make_store(made->from->read, chosen.all, made->from->from);
-  HAUBERK_ASSERT(store != nullptr && fill(*made, store.get(), std::move(chosen)),
-                 "what was good goes on to be");
+  HAUBERK_ASSERT(fill(*made, store.get(), std::move(chosen)), "what was good goes on to be");
   return context(std::move(made));
 }
 

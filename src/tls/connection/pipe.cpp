@@ -63,7 +63,7 @@ struct pipe::machine {
   result<bool> choose_by_tag();
   void choose(std::size_t index);
   result<bool> shake();
-  result<void> use_keys(std::size_t count);
+  [[nodiscard]] bool wears_keys_out(std::size_t more_bytes) const;
   result<void> change_keys(int kind);
   static void saw_message(int written, int version, int type, const void* message, std::size_t count, SSL*,
                           void* arg) noexcept;
@@ -86,8 +86,7 @@ struct pipe::machine {
     return fail(std::move(why));
   }
   [[nodiscard]] std::string during() const {
-    return std::string(as == role::client ? "TLS handshake as dialling side"
-                                          : "TLS handshake as listening side");
+    return as == role::client ? "TLS handshake as dialling side" : "TLS handshake as listening side";
   }
 
   std::vector<choice> among;  ///< what it may still become; empty once that is settled
@@ -315,7 +314,9 @@ result<void> pipe::write(std::span<const std::byte> plain) {
     my.bytes.out.append(plain.data(), plain.size());
     return {};
   }
-  if (auto good = my.use_keys(plain.size()); !good) return good.error();
+  if (my.wears_keys_out(plain.size()) && my.has_other_keys() && my.records_sent > 0) {
+    if (auto good = my.change_keys(SSL_KEY_UPDATE_NOT_REQUESTED); !good) return good.error();
+  }
   clear_errors();
   std::size_t written = 0;
   if (SSL_write_ex(my.connection.get(), plain.data(), plain.size(), &written) == 1) {
@@ -326,16 +327,10 @@ result<void> pipe::write(std::span<const std::byte> plain) {
   return my.fail(openssl_failure("TLS sending", my.found));
 }
 
-/// Takes new keys before those in use have been used too much.
-result<void> pipe::machine::use_keys(std::size_t count) {
+bool pipe::machine::wears_keys_out(std::size_t more_bytes) const {
   const rekey_limits& most = ours->rekey();
-  const std::uint64_t records = records_of(count);
-  const bool enough =
-      records_sent + records > most.records || (most.bytes != 0 && bytes_sent + count > most.bytes);
-  if (enough && has_other_keys() && records_sent > 0) {
-    if (auto good = change_keys(SSL_KEY_UPDATE_NOT_REQUESTED); !good) return good.error();
-  }
-  return {};
+  return records_sent + records_of(more_bytes) > most.records ||
+         (most.bytes != 0 && bytes_sent + more_bytes > most.bytes);
 }
 
 /// The KeyUpdate goes out ahead of the next record.
@@ -379,9 +374,7 @@ result<void> pipe::renew_keys() {
 
 bool pipe::is_worn() const {
   const machine& my = *machine_;
-  if (!my.ours || !my.ready || my.has_other_keys()) return false;
-  const rekey_limits& most = my.ours->rekey();
-  return my.records_sent > most.records || (most.bytes != 0 && my.bytes_sent > most.bytes);
+  return my.ours && my.ready && !my.has_other_keys() && my.wears_keys_out(0);
 }
 
 pipe::key_changes pipe::keys_changed() const { return machine_->changes; }

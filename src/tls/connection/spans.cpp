@@ -111,18 +111,12 @@ int bio_read(BIO* bio, char* into, std::size_t count, std::size_t* got) {
 
 long bio_control(BIO*, int command, long, void*) { return command == BIO_CTRL_FLUSH ? 1 : 0; }
 
-int bio_create(BIO* bio) {
-  BIO_set_init(bio, 1);
-  return 1;
-}
-
 BIO_METHOD* make_method() {
   BIO_METHOD* method = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "hauberk spans");
   HAUBERK_ASSERT(method != nullptr, "out of memory");
   BIO_meth_set_write_ex(method, bio_write);
   BIO_meth_set_read_ex(method, bio_read);
   BIO_meth_set_ctrl(method, bio_control);
-  BIO_meth_set_create(method, bio_create);
   return method;
 }
 
@@ -134,6 +128,7 @@ bio_ptr make_bio(spans& over) {
   bio_ptr bio(BIO_new(method));
   HAUBERK_ASSERT(bio != nullptr, "out of memory");
   BIO_set_data(bio.get(), &over);
+  BIO_set_init(bio.get(), 1);
   return bio;
 }
 

@@ -115,9 +115,9 @@ std::string reason_words(int reason) {
   }
 }
 
-/// The first error of TLS itself, and an empty queue behind it. Those ahead of it were met in trying, as when
-/// a signature is checked with the key of another CA.
-std::pair<unsigned long, std::string> take_tls_error() {
+/// The reason (else 0) and the words of the first error of TLS itself, and an empty queue behind it. Those
+/// ahead of it were met in trying, as when a signature is checked with the key of another CA.
+std::pair<int, std::string> take_tls_error() {
   unsigned long first = 0, of_tls = 0;
   while (const unsigned long code = ERR_get_error()) {
     if (first == 0) first = code;
@@ -125,7 +125,7 @@ std::pair<unsigned long, std::string> take_tls_error() {
   }
   const unsigned long chosen = of_tls != 0 ? of_tls : first;
   const char* const words = ERR_reason_error_string(chosen);
-  return {chosen, words != nullptr ? words : "reason " + std::to_string(chosen)};
+  return {ERR_GET_REASON(of_tls), words != nullptr ? words : "reason " + std::to_string(chosen)};
 }
 
 }  // namespace
@@ -156,8 +156,7 @@ first_bytes recognise_plain(std::span<const std::byte> bytes) {
 }
 
 failure openssl_failure(const std::string& during, const findings& found) {
-  const auto [code, said] = take_tls_error();
-  const int reason = ERR_GET_LIB(code) == ERR_LIB_SSL ? ERR_GET_REASON(code) : 0;
+  const auto [reason, said] = take_tls_error();
   // Judging ends a handshake at once, so no other error can be the cause.
   if (!found.words.empty())
     return {{errc::bad_certificate, during + ": we refused the peer's certificate: " + found.words}};
@@ -170,8 +169,7 @@ failure openssl_failure(const std::string& during, const findings& found) {
 }
 
 failure receiving_failure(const findings& found) {
-  const auto [code, said] = take_tls_error();
-  const int reason = ERR_GET_LIB(code) == ERR_LIB_SSL ? ERR_GET_REASON(code) : 0;
+  const auto [reason, said] = take_tls_error();
   const bool is_alert = reason >= SSL_AD_REASON_OFFSET;
   const std::string words =
       is_alert ? alert_words(reason - SSL_AD_REASON_OFFSET, *found.ours) : record_words(reason, said);
