@@ -72,34 +72,4 @@ wake_word& wake_word::mine() {
   return one.word();
 }
 
-void mutex::lock() { inner_.lock(); }
-void mutex::unlock() { inner_.unlock(); }
-
-void condition::notify_all() noexcept { inner_.notify_all(); }
-
-void condition::sleep(mutex& held, instant until) {
-  std::unique_lock hold(held.inner_, std::adopt_lock);
-  if (until == never)
-    inner_.wait(hold);  // NOLINT(bugprone-spuriously-wake-up-functions): `wait` has the loop
-  else
-    inner_.wait_until(hold, until);
-  hold.release();
-}
-
-struct thread::running {
-  std::atomic<bool> is_done{false};
-  std::thread inner;
-};
-
-thread::thread(std::function<void()> work) : running_(std::make_unique<running>()) {
-  running_->inner = std::thread([work = std::move(work), &is_done = running_->is_done] {
-    work();
-    is_done = true;
-  });
-}
-
-thread::~thread() { running_->inner.join(); }
-
-bool thread::is_done() const noexcept { return running_->is_done; }
-
 }  // namespace hauberk::wsrep::os

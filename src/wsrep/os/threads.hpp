@@ -6,9 +6,9 @@
 #include <condition_variable>
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <mutex>
 #include <optional>
+#include <thread>
 #include <utility>
 
 namespace hauberk::wsrep::os {
@@ -54,15 +54,7 @@ class wake_word {
   word word_{awake};
 };
 
-class mutex {
- public:
-  void lock();
-  void unlock();
-
- private:
-  friend class condition;
-  std::mutex inner_;
-};
+using mutex = std::mutex;
 
 class condition {
  public:
@@ -71,31 +63,36 @@ class condition {
   bool wait(std::unique_lock<mutex>& hold, Predicate is_so, instant until = never) {
     while (!is_so()) {
       if (until != never && now() >= until) return false;
-      sleep(*hold.mutex(), until);
+      if (until == never)
+        inner_.wait(hold);  // NOLINT(bugprone-spuriously-wake-up-functions): it is in a loop
+      else
+        inner_.wait_until(hold, until);
     }
     return true;
   }
-  void notify_all() noexcept;
+  void notify_all() noexcept { inner_.notify_all(); }
 
  private:
-  void sleep(mutex& held, instant until);
-
   std::condition_variable inner_;
 };
 
 /// Is joined when it is destroyed.
 class thread {
  public:
-  explicit thread(std::function<void()> work);
+  explicit thread(std::function<void()> work)
+      : inner_([this, work = std::move(work)] {
+          work();
+          is_done_ = true;
+        }) {}
   thread(const thread&) = delete;
   thread& operator=(const thread&) = delete;
-  ~thread();
+  ~thread() { inner_.join(); }
 
-  [[nodiscard]] bool is_done() const noexcept;
+  [[nodiscard]] bool is_done() const noexcept { return is_done_; }
 
  private:
-  struct running;
-  std::unique_ptr<running> running_;
+  std::atomic<bool> is_done_{false};  // before the thread that sets it
+  std::thread inner_;
 };
 
 /// A value that one thread hands to another.
