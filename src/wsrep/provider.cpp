@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "wsrep/calls/health.hpp"
+#include "wsrep/calls/status.hpp"
 #include "wsrep/folder/change_over.hpp"
 #include "wsrep/node/problem_watch.hpp"
 #include "wsrep/node/quorum_watch.hpp"

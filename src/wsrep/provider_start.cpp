@@ -11,20 +11,18 @@
 namespace hauberk::wsrep {
 namespace {
 
-std::string folder_of(const abi::start& from) { return from.folder != nullptr ? from.folder : ""; }
-
 galera_cache settled_cache(const abi::start& from) {
-  galera_cache cache(folder_of(from), split_options(from.options != nullptr ? from.options : ""));
-  if (const auto done = settle_change_over(folder_of(from), cache); !done)
-    throw std::runtime_error(done.error().text);
+  const std::string folder = text_or_empty(from.folder);
+  galera_cache cache(folder, split_options(text_or_empty(from.options)));
+  if (const auto done = settle_change_over(folder, cache); !done) throw std::runtime_error(done.error().text);
   return cache;
 }
 
 // Whatever the files say, the tables may have been restored without them. And a position that is given may
 // be left in the options from an earlier start. Only tables that are of no use are not read.
 own_recovery read_tables(const abi::start& from, const std::optional<recovered_position>& given) {
-  const std::string state_file = folder_of(from) + "/hauberk.gvwstate.dat";
-  const folder_facts facts = read_folder_facts(folder_of(from), state_file, std::nullopt);
+  const std::string folder = text_or_empty(from.folder), state_file = folder + "/hauberk.gvwstate.dat";
+  const folder_facts facts = read_folder_facts(folder, state_file, std::nullopt);
   const data_verdict verdict = judge_data(facts);
   const bool is_abandoned = verdict.because == data_verdict::cause::incomplete_sst ||
                             verdict.because == data_verdict::cause::outvoted;

@@ -67,6 +67,10 @@ enum flag : std::uint32_t {
 enum view_status : int { primary, non_primary, disconnected };
 enum log_level : int { log_fatal, log_error, log_warning, log_info, log_debug };
 
+/// What this provider can do: several writers, certification, parallel applying, replay, isolated changes,
+/// pause, causal reads and marks, incremental sets, and transactions in parts.
+inline constexpr std::uint32_t own_capabilities = 0x807f;
+
 struct member {
   id server;
   std::array<char, 32> name;

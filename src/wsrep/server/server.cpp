@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "wsrep/server/binlog_events.hpp"
-#include "wsrep/server/capabilities.hpp"
 #include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/option_files.hpp"
 #include "wsrep/server/server_words.hpp"
@@ -15,8 +14,6 @@
 
 namespace hauberk::wsrep {
 namespace {
-
-std::string given(const char* from) { return from == nullptr ? "" : from; }
 
 /// For the life of this process.
 uuid random_id() {
@@ -41,7 +38,7 @@ class native_view {
     head->at = from.at.history.is_nil() ? nowhere : to_abi(from.at);
     head->number = from.number == 0 ? abi::no_seqno : static_cast<abi::seqno>(from.number);
     head->status = from.status;
-    head->capabilities = capabilities;
+    head->capabilities = abi::own_capabilities;
     head->own_index = -1;
     head->member_count = static_cast<int>(from.members.size());
     head->protocol = static_cast<int>(protocol);
@@ -79,11 +76,11 @@ std::optional<recovered_position> from_abi(const abi::gtid& at) noexcept {
 }
 
 server::server(const abi::start& from)
-    : card{random_id(), given(from.name), given(from.incoming),
+    : card{random_id(), text_or_empty(from.name), text_or_empty(from.incoming),
            static_cast<std::uint32_t>(std::max(from.protocol, 0)), os::milliseconds_since_1970()},
-      address(given(from.address)),
-      folder(given(from.folder)),
-      options(given(from.options)),
+      address(text_or_empty(from.address)),
+      folder(text_or_empty(from.folder)),
+      options(text_or_empty(from.options)),
       configured(read_configuration(names.option_files)),
       call_(from),
       protocol_(card.protocol),
@@ -125,7 +122,9 @@ const server_exports& server::checked_exports() const {
   return names;
 }
 
-std::string server::sst_method() const { return names.sst_method == nullptr ? "" : given(*names.sst_method); }
+std::string server::sst_method() const {
+  return names.sst_method == nullptr ? "" : text_or_empty(*names.sst_method);
+}
 
 void server::log(log_level level, std::string_view text) const {
   const auto native = level == log_level::error     ? abi::log_error

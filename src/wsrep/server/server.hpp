@@ -19,6 +19,7 @@
 
 namespace hauberk::wsrep {
 
+[[nodiscard]] inline std::string text_or_empty(const char* from) { return from == nullptr ? "" : from; }
 [[nodiscard]] abi::id to_abi(const uuid& id) noexcept;
 [[nodiscard]] uuid from_abi(const abi::id& id) noexcept;
 [[nodiscard]] abi::gtid to_abi(const recovered_position& at) noexcept;

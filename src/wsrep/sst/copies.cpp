@@ -66,7 +66,7 @@ std::string time_of_day() {
 std::string address_for_script(const server& host) {
   const bool is_rsync = host.sst_method() == "rsync" || host.sst_method() == "rsync_wan";
   if (!is_rsync || !is_starting(host) || host.names.sst_address == nullptr) return {};
-  return on_loopback(*host.names.sst_address == nullptr ? "" : *host.names.sst_address);
+  return on_loopback(text_or_empty(*host.names.sst_address));
 }
 
 }  // namespace
