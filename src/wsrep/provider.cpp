@@ -6,14 +6,11 @@
 #include "wsrep/calls/status.hpp"
 #include "wsrep/folder/change_over.hpp"
 #include "wsrep/node/problem_watch.hpp"
-#include "wsrep/node/quorum_watch.hpp"
-#include "wsrep/node/table_lock_watch.hpp"
-#include "wsrep/node/undo_watch.hpp"
+#include "wsrep/node/watches.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
 #include "wsrep/server/shutdown.hpp"
-#include "wsrep/server/startup.hpp"
 #include "wsrep/stream/stream_reader.hpp"
 
 namespace hauberk::wsrep {

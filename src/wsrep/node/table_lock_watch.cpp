@@ -1,4 +1,9 @@
-#include "wsrep/node/table_lock_watch.hpp"
+// MariaDB takes no lock away from LOCK TABLES, not even while that statement still waits for its other ones.
+// Its deadlock detector does not know that commits wait for their order, so the server would stand still for
+// good. And where it sees the deadlock, it gives up the DDL, which the other servers complete. So such a
+// statement is interrupted, which changes no data. A session that has its locks and waits for its turn
+// gives up its change instead (`clients::keeps_change`).
+#include "wsrep/node/watches.hpp"
 
 #include <chrono>
 #include <utility>

@@ -1,4 +1,9 @@
-#include "wsrep/node/undo_watch.hpp"
+// InnoDB notes the position of a commit in that transaction's undo tablespace, and loses it when it truncates
+// that one (`innodb_undo_log_truncate`). After a crash the tables would name an older position than they
+// have, and transactions would be applied twice. A later commit goes to another tablespace, and makes up for
+// it. So whenever commits pause, the server writes its position once more, which goes to the system
+// tablespace.
+#include "wsrep/node/watches.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -24,8 +24,6 @@
 #include <thread>
 #include <tuple>
 
-#include "wsrep/os/confinement.hpp"
-
 namespace hauberk::wsrep::os {
 namespace {
 

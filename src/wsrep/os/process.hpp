@@ -10,6 +10,14 @@
 
 namespace hauberk::wsrep::os {
 
+// For an operator whose server may be confined. A confined process is seldom allowed to find that out, so
+// each text states its condition. Both follow the text of an error.
+inline constexpr const char* apparmor_advice =
+    ". If AppArmor confines this server, add the line 'include \"/usr/lib/hauberk/apparmor-rules\"' to "
+    "/etc/apparmor.d/local/mariadbd, and run: systemctl reload apparmor";
+inline constexpr const char* selinux_advice =
+    ". If SELinux confines this server, let the script connect: setsebool -P mysql_connect_any on";
+
 /// Ends it by a signal, after which service managers start it again, and without a core dump.
 [[noreturn]] void end_for_restart();
 /// Ends it at once: nothing else runs.

@@ -98,7 +98,7 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
               "that from its tables");
   std::vector<std::string> arguments{"--wsrep-recover", "--skip-networking", "--skip-log-error"};
   arguments.emplace_back("--loose-skip-silent-startup");           // which would hide the position
-  arguments.emplace_back("--loose-innodb-undo-log-truncate=OFF");  // see undo_watch.hpp
+  arguments.emplace_back("--loose-innodb-undo-log-truncate=OFF");  // see undo_watch.cpp
   // Each run with the binary log begins a new file. But without it the last commits before a crash would be
   // rolled back, and grastate.dat may have been replaced since that crash.
   if (!may_have_crashed && !is_binary_log_open(names.binary_log_index()))

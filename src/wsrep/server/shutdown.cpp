@@ -29,6 +29,20 @@ void end_for_stop_signal(const server& host) {
   os::end_with(0);
 }
 
+// A race in the server's start with wsrep_sst_method=mysqldump or skip. Its main thread starts the first
+// applier, and then waits for the state `joiner`. If the first view has already taken the server past that
+// state, the main thread waits for ever, and no client can connect. MariaDB 11.8 lists the provider's options
+// between the two steps, so there the applier is often first.
+void await_main_thread(const server& host) {
+  using namespace std::chrono_literals;
+  const void* const condition = host.names.state_condition;
+  if (condition == nullptr || !is_starting(host)) return;
+  if (host.sst_method() != "mysqldump" && host.sst_method() != "skip") return;
+  const auto until = os::now() + 10s;  // another version of the server may wait in another way
+  while (!os::main_thread_waits_for(condition) && !is_shutting_down(host) && os::now() < until)
+    os::sleep(1ms);
+}
+
 void end_if_not_started(const server& host) {
   if (!is_starting(host)) return;
   host.log(log_level::error, "this server could not start, and ends");

@@ -1,5 +1,6 @@
-// A server that is told to stop while it waits for its cluster. It does not tell the provider: before its
-// tables are open it leaves SIGTERM blocked, and later its main thread is the one that waits.
+// A server that starts, or is told to stop while it waits for its cluster. It does not tell the provider of
+// that stop: before its tables are open it leaves SIGTERM blocked, and later its main thread is the one that
+// waits.
 #pragma once
 
 #include "wsrep/server/server.hpp"
@@ -17,6 +18,8 @@ namespace hauberk::wsrep {
 /// Ends the process with success, as any stop does. For its tables that is a crash.
 [[noreturn]] void end_for_stop_signal(const server& host);
 
+/// For the first applier, before it shows a view. Returns at once after the start, and for most SST methods.
+void await_main_thread(const server& host);
 /// A server that gives up its start would wait for ever for an applier that waits for that start.
 void end_if_not_started(const server& host);
 

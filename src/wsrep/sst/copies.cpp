@@ -11,7 +11,6 @@
 #include "wsrep/folder/own_tables.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
-#include "wsrep/os/confinement.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
 #include "wsrep/server/shutdown.hpp"

@@ -13,7 +13,7 @@
 #include <thread>
 #include <vector>
 
-#include "wsrep/os/confinement.hpp"
+#include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
 namespace {

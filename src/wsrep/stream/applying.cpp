@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <string>
 #include <utility>
 
+#include "base/assert.hpp"
 #include "base/format.hpp"
 #include "wsrep/core/error_codes.hpp"
 #include "wsrep/node/ddl_verdict.hpp"
@@ -135,6 +137,48 @@ void fail_to_apply(node& at, position_t position) {
                                           "here differ. The error is above");
 }
 
+std::optional<ddl_outcome> own_outcome(node& at) {
+  return at.folder.with(&folder_state::open_one).value_or(open_change()).outcome;
+}
+
+void run_late(node& at, const saved_statement& statement, void* applier, bool& is_last) {
+  nonblocking_ddl run(at, true);
+  const std::optional<position_t> position = run.begin_late(statement);
+  if (!position) return run.end(std::nullopt);
+  at.host.log(log_level::info,
+              fmt::format("runs the DDL of position {} behind position {}", statement.at, *position));
+  const std::string with_session =
+      with_settings(at.host.names, {statement.events.data(), statement.events.size()}, statement.settings);
+  const abi::buffer events{with_session.data(), with_session.size()};
+  const abi::meta about{to_abi({at.folder.with(&folder_state::history), *position}),
+                        {to_abi(at.host.card.server), 0, 0},
+                        static_cast<abi::seqno>(*position - 1)};
+  at.ddl.begin_for_applier(*position, events, true, false);
+  at.ddl.keep_outcome(true);
+  const bool is_applied = at.host.apply(applier, {0, nullptr}, abi::begins | abi::ends | abi::isolated,
+                                        events, about, is_last) == 0;
+  const std::optional<ddl_outcome> outcome = at.ddl.end();
+  if (!is_applied) at.fail("the server could not run that DDL. The error is above");
+  run.end(is_applied ? outcome : std::nullopt);
+  is_last = is_last || run.is_replaced();
+}
+
+void fail_to_write(node& at, position_t position) {
+  at.lose(position);
+  at.fail("the server did not write its position to its tables");
+}
+
+/// At the position of a note, once all before it is applied. `write`: false if the tables have not taken it.
+task writing_task(node& at, position_t position, std::function<bool(void* applier, bool& is_last)> write) {
+  auto run = [&at, position, write = std::move(write)](void* applier, bool& is_last) {
+    if (at.has_failed() || at.applied.passed() != position - 1) return at.lose(position);
+    if (!write(applier, is_last)) return fail_to_write(at, position);
+    at.pass(position);
+    at.pay_ballots();
+  };
+  return {.at = position, .after = position - 1, .run = std::move(run)};
+}
+
 }  // namespace
 
 // The source's position is written before its transaction, which the stream brings again after a crash in
@@ -228,10 +272,7 @@ void apply(node& at, void* applier, const remote_set& set, bool& is_last) {
 }
 
 task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_position& where) {
-  task one;
-  one.at = where.position;
-  one.after = where.position - 1;
-  one.run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
+  const auto run = [&at, mine = std::move(mine), where](void* applier, bool& is_last) {
     const std::optional<bool> has_run = await_client(at, mine->released);
     if (!has_run) return at.lose(where.position);
     if (!*has_run) return;
@@ -243,7 +284,7 @@ task ending_task(node& at, std::shared_ptr<transaction> mine, const recovered_po
     at.lose(where.position);
     at.fail("the position of a client's change of the schema could not be written");
   };
-  return one;
+  return {.at = where.position, .after = where.position - 1, .run = run};
 }
 
 task standby_task(node& at, std::shared_ptr<transaction> mine, task to_apply, std::optional<task> to_end) {
@@ -258,21 +299,69 @@ task standby_task(node& at, std::shared_ptr<transaction> mine, task to_apply, st
 }
 
 task checkpoint_task(node& at, wire::Checkpoint checkpoint, const recovered_position& where) {
-  task one;
-  one.at = where.position;
-  one.after = where.position - 1;
-  one.run = [&at, checkpoint = std::move(checkpoint), where](void* applier, bool& is_last) {
-    const bool is_in_turn = !at.has_failed() && at.applied.passed() == where.position - 1;
-    if (!is_in_turn) return at.lose(where.position);
-    if (!at.write_position(where, applier, is_last)) {
-      at.lose(where.position);
-      return at.fail("the server did not write its position to its tables");
+  auto write = [&at, checkpoint = std::move(checkpoint), where](void* applier, bool& is_last) {
+    const bool is_written = at.write_position(where, applier, is_last);
+    if (is_written) at.folder.save_soon(checkpoint);
+    return is_written;
+  };
+  return writing_task(at, where.position, std::move(write));
+}
+
+// ---- non-blocking DDL ----
+
+task late_statement_task(node& at, position_t change, position_t after) {
+  const auto run = [&at, change, after](void* applier, bool& is_last) {
+    const std::optional<saved_statement> statement = at.folder.statements.load(change);
+    const auto goes_on = [&] { return !at.has_failed() && at.applied.passed() >= after; };
+    std::optional<ddl_outcome> known = own_outcome(at);
+    if (goes_on() && !known && (known = failure_in_cluster(at, change)))
+      at.keep([&](folder_state& data) { return data.set_outcome(known); });
+    if (goes_on() && !known && !statement) {
+      at.keep(&folder_state::mark_in_doubt);
+      at.decide(
+          &failures::fail_and_restart,
+          at.folder.statements.path() + " is gone. This server ends, and takes a copy at its next start");
     }
-    at.folder.save_soon(checkpoint);
+    if (goes_on() && statement)
+      at.report_statement({statement->events.data(), statement->events.size()}, known.has_value());
+    if (goes_on() && statement && !known) return run_late(at, *statement, applier, is_last);
+    at.commits.enter(commit_hold::stage::none);
+    if (!goes_on()) return;
+    at.out.changes.note_own(change, known);
+    at.tell_progress();
+  };
+  return {.after = after, .is_alone = true, .run = run};
+}
+
+task restoring_task(node& at, const recovered_position& where) {
+  return writing_task(at, where.position, [&at, where](void* applier, bool& is_last) {
+    const open_change open = at.folder.with(&folder_state::open_one).value_or(open_change());
+    const bool may_be_behind = open.outcome && open.reached > open.at;
+    return !may_be_behind ||
+           (at.write_position(where, applier, is_last) && at.keep(&folder_state::trust_position));
+  });
+}
+
+// Transactions behind it may touch the closed tables, and do not wait by themselves.
+task closing_task(node& at, position_t change, const ddl_outcome& verdict, const recovered_position& where) {
+  const auto run = [&at, change, verdict, where](void* applier, bool& is_last) {
+    const bool is_in_turn = at.applied.passed() == where.position - 1 && at.commits.await_statement();
+    if (!is_in_turn || at.has_failed()) return at.lose(where.position);
+    const std::optional<ddl_outcome> own = own_outcome(at);
+    HAUBERK_ASSERT(own.has_value(), "the END of DDL is applied before its statement");
+    if (!own->agrees_with(verdict)) {
+      at.lose(where.position);
+      return leave_at_end(at, change, *own);
+    }
+    if (!at.keep([&](folder_state& data) { return data.begin_closing(where.position); }) ||
+        !at.write_position(where, applier, is_last) || !at.folder.close_change())
+      return fail_to_write(at, where.position);
+    at.report_statement({}, false);
     at.pass(where.position);
+    at.out.changes.close(change);
     at.pay_ballots();
   };
-  return one;
+  return {.at = where.position, .after = where.position - 1, .is_alone = true, .run = run};
 }
 
 }  // namespace hauberk::wsrep

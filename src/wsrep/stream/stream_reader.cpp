@@ -6,7 +6,6 @@
 
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/stream/applying.hpp"
-#include "wsrep/stream/ddl_tasks.hpp"
 
 namespace hauberk::wsrep {
 namespace {
