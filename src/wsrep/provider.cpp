@@ -240,18 +240,15 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
     return index && node_.ask(&stays::claims_file, data, index->may_fall_short && !is_durable);
   };
   const bool restores = plan->may_found && here && is_true(*how.get("pc.restored"));
-  const auto set_restoring = [this](bool is_so) {
-    return node_.folder.with([is_so](folder_state& data) { return data.set_restoring(is_so); });
-  };
   auto prepared = plan->takes_over ? forget_groups(how, node_.host.folder) : result<void>();
-  if (prepared && restores && !set_restoring(true))
+  if (prepared && restores && !node_.folder.with(&folder_state::set_restoring, true))
     prepared = error(errc::bad_file, "the restore cannot begin without " + node_.folder.record.path());
   auto joined =
       prepared ? join_with_unique_name(settings, node_.host, here, hooks, replay) : prepared.error();
   // The option may only be left over, so a restore that is refused leaves the folder as it was.
   const bool is_refused =
       !joined && (joined.error().code == errc::refused || joined.error().code == errc::bad_option);
-  if (is_refused && !found.is_restoring) static_cast<void>(set_restoring(false));
+  if (is_refused && !found.is_restoring) node_.folder.with(&folder_state::set_restoring, false);
   if (!joined && joined.error().code == errc::refused && !founds && has_bootstrap_option(how))
     joined = error(errc::refused, joined.error().text + how_to_drop_bootstrap_option);
   hooks.asks_for_copy = false;
@@ -271,8 +268,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   // data replace those of all other servers, also of one that has that position.
   if (restores) {
     index.reset();
-    static_cast<void>(
-        node_.folder.with(&folder_state::mark_in_doubt));  // the first view writes the file again
+    node_.folder.with(&folder_state::mark_in_doubt);  // the first view writes the file again
   }
 
   const auto in = std::make_shared<group>(std::move(*joined));
@@ -420,11 +416,8 @@ abi::seqno provider::pause() {
       end = node_.applied.wait(last, nullptr, os::now() + 100ms);
     if (end == gate::end::passed && !node_.folder.await_ddl_cleanup())
       end = node_.has_failed() ? gate::end::lost : gate::end::timed_out;
-    if (end == gate::end::passed && (node_.out.changes.unended() != 0 || node_.has_void_parts())) {
-      const server_life life = node_.life();
-      const bool goes_on = life.counts_on_quorum() && !life.is_leaving() && !life.has_failed();
-      end = goes_on ? gate::end::timed_out : gate::end::lost;
-    }
+    if (end == gate::end::passed && (node_.out.changes.unended() != 0 || node_.has_void_parts()))
+      end = node_.life().goes_on() ? gate::end::timed_out : gate::end::lost;
     if (end == gate::end::passed) {
       node_.schema.end_pause();
       paused_by_ = &os::wake_word::mine();

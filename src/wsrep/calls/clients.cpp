@@ -157,7 +157,7 @@ bool clients::keeps_change(transaction& one) {
 // of that. One that has failed marks its data with that view. Steps are counted, not the time: the whole
 // process may stand still.
 bool clients::await_closing(bool may_fail) {
-  const auto is_going = [this] { return of_.life().is_leaving() || of_.has_failed(); };
+  const auto is_going = [this] { return of_.life().is_ending(); };
   // Who has lost a position has yet to say why, and to note what the next start has to do.
   for (int step = 0; step < 1500 && of_.applied.has_lost_any() && !is_going(); ++step) os::sleep(20ms);
   bool is_closed = false;
@@ -282,8 +282,7 @@ abi::status clients::leave_commit(const abi::handle& handle, const abi::meta& ab
                                   const abi::buffer* error) {
   if (about.at.position <= 0) return abi::ok;
   const auto at = static_cast<position_t>(about.at.position);
-  const bool is_well = of_.is_shared(at, error);
-  if (!is_well) {
+  if (!of_.is_shared(at, error)) {
     of_.lose(at);
     return abi::node_failed;
   }
@@ -396,7 +395,7 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
       const std::lock_guard hold(one->mutex);
       return !one->is_last_part || one->end != fate::open || one->is_given_up || of_.has_failed();
     });
-    of_.keep([&](folder_state& data) { return data.note_abort({of_.host.card.server, victim}); });
+    of_.keep(&folder_state::note_abort, aborted_stream{of_.host.card.server, victim});
   }
   one->look_again();
   of_.committed.look_again(&one->is_aborted);
@@ -406,8 +405,7 @@ abi::status clients::abort(abi::seqno by, std::uint64_t victim, abi::seqno& vict
 
 abi::status clients::roll_back(std::uint64_t id) {
   of_.voided.add(id, true);
-  if (of_.schema.is_changing())
-    of_.keep([&](folder_state& data) { return data.note_abort({of_.host.card.server, id}); });
+  if (of_.schema.is_changing()) of_.keep(&folder_state::note_abort, aborted_stream{of_.host.card.server, id});
   return abi::ok;
 }
 

@@ -185,7 +185,7 @@ void clients::tell_of_doubt(bool is_told_of_success) {
 bool clients::await_end(position_t change) {
   constexpr auto between_looks = std::chrono::milliseconds(100);
   while (!of_.out.changes.await_closing(change, os::now() + between_looks))
-    if (of_.life().is_leaving() || of_.has_failed()) return false;
+    if (of_.life().is_ending()) return false;
   return of_.out.changes.is_closed(change);
 }
 

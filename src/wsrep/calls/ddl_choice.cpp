@@ -35,8 +35,8 @@ std::string obstacle_in_session(node& at, const transaction& one) {
   if (!is_ascii(last_statement(one.content.data()).text) && may_have_signs_in_letters(names))
     return "its character set is big5, cp932, gbk or sjis";
   if (one.content.size() > statement_bytes_max) return "it has more than 1 MiB";
-  const bool may_have_parts = !at.folder.with(&folder_state::servers_with_parts).empty();
-  return may_have_parts && has_fragments(names).value_or(true) ? "a streamed transaction is open" : "";
+  const bool has_parts = at.folder.may_have_parts() && has_fragments(names).value_or(true);
+  return has_parts ? "a streamed transaction is open" : "";
 }
 
 // The server names the relatives only for ALTER TABLE. Its keys for a parent's rows spell the name as a path.

@@ -99,11 +99,7 @@ bool may_send(const server_exports& names, const sql_text& statement, std::span<
 // An applier may need the locks of this session's LOCK TABLES.
 bool await_turn_to_send(node& shell) {
   if (has_table_locks(shell.host.names)) return true;
-  const auto may_wait = [&] {
-    const server_life life = shell.life();
-    return life.counts_on_quorum() && !life.is_leaving() && !life.has_failed() &&
-           !is_statement_killed(shell.host.names);
-  };
+  const auto may_wait = [&] { return shell.life().goes_on() && !is_statement_killed(shell.host.names); };
   shell.queue.hurry();
   for (gate::end end = gate::end::timed_out; end != gate::end::passed;) {
     const auto group = shell.out.to();
@@ -183,8 +179,7 @@ std::string ddl_origin::why_refused() {
       return "Each server of the cluster would fill the existing rows with other values. Add the column "
              "without this default, fill it with UPDATE, and then set the default";
   }
-  may_meet_streams_ =
-      !node_.folder.with(&folder_state::servers_with_parts).empty() && has_fragments(names_).value_or(true);
+  may_meet_streams_ = node_.folder.may_have_parts() && has_fragments(names_).value_or(true);
   if (kind_.is_atomic && !renames_tables(statement_)) return {};
   before_ = fingerprint();
   return before_ ? ""
@@ -204,8 +199,7 @@ std::optional<std::string> ddl_origin::fingerprint() const {
   std::vector<table_name> objects = keys_;
   if (subject == ddl_subject::view) {  // its key names only the database mysql
     const auto views = possible_tables(statement_);
-    if (!views)
-      return std::to_string(os::files_below(node_.folder.tables_folder(), definition_ending).size());
+    if (!views) return std::to_string(os::files_below(node_.host.tables_folder(), definition_ending).size());
     objects.assign(views->begin(), views->end());
   }
   return base::join(objects, ";", [&](const table_name& name) {

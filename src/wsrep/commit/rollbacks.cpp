@@ -30,13 +30,11 @@ bool rollbacks::pay() {
     const std::uint64_t transaction = owed->first;
     owed->second.is_sent = true;
     hold.unlock();
-    write_set nothing;
     wire::Message about;
     about.set_flags(abi::rolls_back | abi::runs_alone);
     about.set_transaction(transaction);
     about.set_server(server_.bytes.data(), server_.bytes.size());
-    nothing.seal(about);
-    if (out_.send(nothing) == abi::ok) continue;
+    if (out_.send_note(about) == abi::ok) continue;
     hold.lock();
     if (const auto at = open_.find(transaction); at != open_.end()) at->second.is_sent = false;
     return false;

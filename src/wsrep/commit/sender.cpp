@@ -22,11 +22,6 @@ abi::status status_of(const error& why) {
   return abi::connection_failed;
 }
 
-/// Of non-blocking DDL.
-bool can_see_end(const server_life& life) {
-  return life.counts_on_quorum() && !life.is_leaving() && !life.has_failed();
-}
-
 }  // namespace
 
 reach reach_of(const group& in) {
@@ -114,7 +109,7 @@ abi::status sender::await_open_tables(transaction& one) {
     if (has_table_locks(names_) || changes.statement_in_way_of(one) != 0) return abi::transaction_failed;
     while (!changes.await_closing(change, os::now() + 10ms)) {
       if (one.is_aborted || is_statement_killed(names_)) return abi::transaction_failed;
-      if (!can_see_end(life_)) return abi::connection_failed;
+      if (!life_.load().goes_on()) return abi::connection_failed;
     }
   }
 }
@@ -127,7 +122,7 @@ void sender::delay_retry(transaction& one, os::instant until) {
   const std::uint64_t round = delay_round_;
   while (!changes.await_statement(change, os::now() + 10ms)) {
     const bool is_over = is_woken_by_others ? is_statement_killed(names_) : os::now() >= until;
-    if (is_over || delay_round_ != round || !can_see_end(life_)) return;
+    if (is_over || delay_round_ != round || !life_.load().goes_on()) return;
   }
 }
 
@@ -169,7 +164,9 @@ abi::status sender::send(const std::shared_ptr<transaction>& one) {
   }
 }
 
-abi::status sender::send(write_set& content, cookie_t cookie) {
+abi::status sender::send_note(wire::Message said, cookie_t cookie) {
+  write_set content;
+  content.seal(said);
   const std::shared_ptr<group> group = to();
   if (!group) return abi::connection_failed;
   const std::lock_guard in_order(sending_);

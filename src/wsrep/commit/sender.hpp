@@ -67,7 +67,7 @@ class sender {
   /// Replication waits for a metadata lock, which one of those sessions may still have.
   void end_delays() { ++delay_round_; }
   /// Sends what nobody waits for. `cookie`: for its `outcome`; no transaction may have it.
-  abi::status send(write_set& content, cookie_t cookie = 0);
+  abi::status send_note(wire::Message said, cookie_t cookie = 0);
 
   /// For a client that the group has refused for lack of a quorum: waits a moment for one. False: no further
   /// try is worth it. `since`: the first one.

@@ -89,6 +89,9 @@ class alignas(8) server_life {
   [[nodiscard]] bool has_failed() const { return health_ != health::sound; }
   [[nodiscard]] bool is_inconsistent() const { return health_ == health::inconsistent; }
   [[nodiscard]] bool is_leaving() const { return plan_ == plan::leaves; }
+  [[nodiscard]] bool is_ending() const { return has_failed() || is_leaving(); }
+  /// What the group orders next will be applied here.
+  [[nodiscard]] bool goes_on() const { return counts_on_quorum() && !is_ending(); }
   [[nodiscard]] bool is_at_rest() const { return is_at_rest_; }
   [[nodiscard]] bool must_restart() const { return plan_ == plan::restarts; }
 
@@ -102,7 +105,6 @@ class alignas(8) server_life {
   enum class plan : std::uint8_t { stays, restarts, leaves };
 
   void become(phase next);
-  [[nodiscard]] bool is_ending() const { return has_failed() || is_leaving(); }
 
   // Eight bytes, so that a transaction reads all of it without a lock.
   phase phase_ : 2 = phase::out;

@@ -250,7 +250,7 @@ bool stays::end(const farewell& last, position_t last_message, const found_data&
   const bool keeps_data = needs_copy && (last.is_overruled || data.has_lone_commits);
   const bool is_unseen = life.is_holding() || (views_.has_shown_none() && !can_refill(data));
   const bool can_take = is_unseen || (can_refill(data) && !keeps_data);
-  if ((stay_.leaves_for_copy || (needs_copy && can_take)) && !life.is_leaving() && !life.has_failed()) {
+  if ((stay_.leaves_for_copy || (needs_copy && can_take)) && !life.is_ending()) {
     way_ = way::by_copy;
     if (is_unseen) {
       common_.add(effect::order::discard_tasks);

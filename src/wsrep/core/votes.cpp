@@ -60,8 +60,6 @@ void votes::end_wait() {
   if (--waiting_ == 0) common_.add(effect::order::read_as_usual);
 }
 
-void votes::look_ahead() { begin_wait(); }
-
 // No server commits a change that has failed there before it has cast its ballot.
 bool votes::has_read_ballots(position_t at) const { return is_member_ || seen_by_any_ >= at; }
 

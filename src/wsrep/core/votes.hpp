@@ -50,11 +50,11 @@ class votes {
 
   // DDL that has failed while this server was away might succeed here, and then this server would differ. So
   // it reads on before it runs such a change, until the log `shows_end`.
-  void look_ahead();
+  void begin_wait();
   [[nodiscard]] bool shows_end(position_t at) const;
   /// False beside `shows_end`: the stream has ended first.
   [[nodiscard]] bool has_read_ballots(position_t at) const;
-  void end_look_ahead() { end_wait(); }
+  void end_wait();
   /// Ends that wait. True: the group has gone on without that change, so this server must not run it.
   bool skips(position_t at);
 
@@ -107,8 +107,6 @@ class votes {
   [[nodiscard]] bool is_voter(std::string_view name, position_t at) const;
   [[nodiscard]] bool awaits_final(position_t at, const poll& one) const;
   [[nodiscard]] ballot success_at(position_t at) const;
-  void begin_wait();
-  void end_wait();
 
   common& common_;
   failures& failures_;

@@ -6,25 +6,18 @@
 
 #include "wsrep/certify/checkpoints.hpp"
 #include "wsrep/folder/migration.hpp"
+#include "wsrep/folder/own_tables.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/os/process.hpp"
 
 namespace hauberk::wsrep {
-namespace {
-
-// `wsrep_data_home_dir` may name another folder.
-std::string tables_folder_of(const server& host) {
-  return host.names.tables_folder != nullptr ? host.names.tables_folder : host.folder;
-}
-
-}  // namespace
 
 data_folder::data_folder(const server& host, std::function<void()> fail)
     : record(host.folder),
       grastate_dat(host.folder),
       checkpoints(host.folder),
       statements(host.folder),
-      files_of_tables(host.names, tables_folder_of(host)),
+      files_of_tables(host.names, host.tables_folder()),
       host_(host),
       fail_(std::move(fail)),
       changed_files_(begin_table_sync()) {
@@ -137,7 +130,7 @@ bool data_folder::settle_cut_change(const std::function<bool()>& write_position)
               words +
                   ", and its effect is not known. This server ends, and takes a copy at its "
                   "next start unless no other has more");
-  if (!with([&](folder_state& data) { return data.confirm(is_known); })) fail_();
+  if (!with(&folder_state::confirm, is_known)) fail_();
   return is_known;
 }
 
@@ -297,7 +290,9 @@ bool data_folder::write(const grastate& next) {
   return note_write(grastate_dat.save(next), grastate_dat.path());
 }
 
-std::string data_folder::tables_folder() const { return tables_folder_of(host_); }
+std::vector<std::string> data_folder::local_tables() const {
+  return unreplicated_tables(tables_folder(), host_.names.mode == nullptr ? 0 : *host_.names.mode);
+}
 
 bool data_folder::is_full() const { return os::is_full(tables_folder(), 8U << 20U); }
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "wsrep/folder/checkpoint_file.hpp"
 #include "wsrep/folder/folder_state.hpp"
@@ -25,11 +26,11 @@ class data_folder final : private folder_disk {
   /// `fail`: is told of a sync that has failed, if no caller hears of that.
   data_folder(const server& host, std::function<void()> fail);
 
-  /// Calls `then` with the state.
-  template <typename Call>
-  auto with(Call then) {
+  /// Calls `then` with the state, and these arguments.
+  template <typename Call, typename... Arguments>
+  auto with(Call then, const Arguments&... arguments) {
     const std::lock_guard hold(mutex_);
-    return std::invoke(then, state_);
+    return std::invoke(then, state_, arguments...);
   }
   /// False, and says why, if the server must not join: it could not keep its position, or would overlook a
   /// table.
@@ -41,8 +42,10 @@ class data_folder final : private folder_disk {
   /// Of the record on the disk, for the state file.
   [[nodiscard]] std::uint64_t generation() const { return generation_; }
 
-  /// `datadir`
-  [[nodiscard]] std::string tables_folder() const;
+  /// Of streamed transactions, in the tables.
+  [[nodiscard]] bool may_have_parts() { return !with(&folder_state::servers_with_parts).empty(); }
+  /// See `wsrep::unreplicated_tables`.
+  [[nodiscard]] std::vector<std::string> local_tables() const;
   [[nodiscard]] bool is_full() const;
   /// As after a copy that root has made.
   [[nodiscard]] bool has_unreadable_tables() const { return unreadable_database() || unreadable_table(); }
@@ -107,6 +110,7 @@ class data_folder final : private folder_disk {
   const table_files files_of_tables;
 
  private:
+  [[nodiscard]] std::string tables_folder() const { return host_.tables_folder(); }
   [[nodiscard]] bool migrate(folder_facts& facts, std::uint64_t generation);
   [[nodiscard]] bool withdraw_consent(folder_facts& facts, const data_verdict& verdict);
   bool note_write(bool is_done, const std::string& path) const;

@@ -110,11 +110,9 @@ void comparisons::answer(comparison& request) try {
       std::byte unused{};
       const auto count = request.tool.read({&unused, 1}, 0ms);
       if (has_sent_note || !count) continue;
-      write_set nothing;
       wire::Message note;
       note.set_comparison(request.number);
-      nothing.seal(note);
-      has_sent_note = node_.out.send(nothing) == abi::ok;
+      has_sent_note = node_.out.send_note(note) == abi::ok;
     }
     request.is_cancelled = true;
     static_cast<void>(locker.run("DO RELEASE_ALL_LOCKS()"));

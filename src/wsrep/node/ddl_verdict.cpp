@@ -6,7 +6,6 @@
 
 #include "base/format.hpp"
 #include "wsrep/core/error_codes.hpp"
-#include "wsrep/folder/own_tables.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -36,7 +35,7 @@ std::optional<ddl_status> await_status(node& of, position_t change,
   }
   ddl_status status = of.ask(&ddl_votes::status_of, change);
   if (!status.is_lost) return status;
-  of.keep([](folder_state& data) { return data.set_apart(true); });
+  of.keep(&folder_state::set_apart, true);
   of.decide(
       &failures::fail_and_restart,
       fmt::format("another server has passed the DDL at position {}, and a crash has taken from the log "
@@ -45,10 +44,7 @@ std::optional<ddl_status> await_status(node& of, position_t change,
   return std::nullopt;
 }
 
-bool has_local_rows(const node& of) {
-  const std::uint64_t* const mode = of.host.names.mode;
-  return !unreplicated_tables(of.folder.tables_folder(), mode == nullptr ? 0 : *mode).empty();
-}
+bool has_local_rows(const node& of) { return !of.folder.local_tables().empty(); }
 
 /// An SST would erase rows that only this server has. And an operator who has the server ignore no error of
 /// DDL wants to look at it first.
@@ -66,10 +62,10 @@ void advise_on_local_rows(const node& of) {
 /// The reader goes on meanwhile, however much is queued. The server fails if it stops first.
 template <typename Predicate>
 void read_on_until(node& of, Predicate knows) {
-  of.decide(&votes::look_ahead);
+  of.decide(&votes::begin_wait);
   while (!knows() && !of.has_failed() && !of.ask(&votes::is_stopping))
     os::sleep(std::chrono::milliseconds(5));
-  of.decide(&votes::end_look_ahead);
+  of.decide(&votes::end_wait);
   if (!knows()) fail_without_verdict(of);
 }
 

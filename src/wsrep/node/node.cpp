@@ -77,7 +77,6 @@ void node::carry_out(const effect::pass& what) {
 }
 
 void node::carry_out(const effect::send_ballot& what) {
-  write_set nothing;
   wire::Message rest;
   wire::Ballot& cast = *rest.mutable_ballot();
   cast.set_position(what.at);
@@ -88,8 +87,7 @@ void node::carry_out(const effect::send_ballot& what) {
   cast.set_is_of_client(what.own.is_of_client);
   cast.set_is_final(what.own.is_final);
   cast.set_has_no_effect(what.own.has_no_effect);
-  nothing.seal(rest);
-  if (out.send(nothing) != abi::ok) decide(&votes::note_unsent, what.at, what.own);
+  if (out.send_note(rest) != abi::ok) decide(&votes::note_unsent, what.at, what.own);
 }
 
 void node::carry_out(const effect::keep& what) {
@@ -198,12 +196,12 @@ bool node::is_shared(position_t at, const abi::buffer* words) {
   if (is_harmless) decide(&votes::pass_over, at, failed->error.code);
   if (!counts) return true;
   // The tables have its position already.
-  if (!keep([at](folder_state& data) { return data.begin_vote(at); })) return false;
+  if (!keep(&folder_state::begin_vote, at)) return false;
   failed->is_volume_full = folder.is_full();
   decide(&votes::cast, at, failed->to_ballot(os::random_number()));
-  if (!await_vote(at, os::now() + std::chrono::seconds(3))) {
+  if (!await_votes(&votes::is_decided, at, os::now() + std::chrono::seconds(3))) {
     decide(&votes::say_who_is_awaited, at);
-    await_vote(at, os::never);
+    await_votes(&votes::is_decided, at);
   }
   const bool is_later_part = [&] {
     const std::lock_guard hold(mutex_);
@@ -228,13 +226,11 @@ bool node::tell_ddl_votes() {
   if (!has_ddl_votes_) return true;
   const std::lock_guard hold(progress_mutex_);
   while (const std::optional<wire::DdlVote> vote = decide(&ddl_votes::take_owed)) {
-    write_set nothing;
     wire::Message rest;
     *rest.mutable_vote() = *vote;
     const bool may_decide = vote->kind() != wire::DdlVote::RESULT || !vote->voters().empty();
     if (may_decide) rest.mutable_ballot()->set_is_final(true);
-    nothing.seal(rest);
-    if (out.send(nothing) == abi::ok) continue;
+    if (out.send_note(rest) == abi::ok) continue;
     decide(&ddl_votes::note_unsent, *vote);
     return false;
   }
@@ -247,7 +243,7 @@ bool node::await_ddl(const std::function<bool(const ddl_votes&)>& is_so, os::ins
     return is_so(core_.ddl());
   };
   if (has_come()) return true;
-  decide(&votes::look_ahead);
+  decide(&votes::begin_wait);
   {
     std::unique_lock hold(mutex_);
     const auto is_over = [&] {
@@ -255,17 +251,13 @@ bool node::await_ddl(const std::function<bool(const ddl_votes&)>& is_so, os::ins
     };
     decided_.wait(hold, is_over, until);
   }
-  decide(&votes::end_look_ahead);
+  decide(&votes::end_wait);
   return has_come();
 }
 
 bool node::has_failed_in_vain(position_t at) {
-  decide(&votes::look_ahead);
-  {
-    std::unique_lock hold(mutex_);
-    decided_.wait(
-        hold, [&] { return core_.handle(&votes::shows_end, at); }, os::never);
-  }
+  decide(&votes::begin_wait);
+  await_votes(&votes::shows_end, at);
   // To run it unseen could make these tables differ. The next start reads further.
   if (life().is_leaving() && !ask(&votes::has_read_ballots, at))
     fail("this server stops before it has read how a change of the schema has ended in the cluster");
@@ -280,16 +272,16 @@ void node::note_later_part(position_t at, bool is_applying) {
     later_parts_.erase(at);
 }
 
-bool node::await_vote(position_t at, os::instant until) {
+bool node::await_votes(bool (votes::*is_so)(position_t) const, position_t at, os::instant until) {
   std::unique_lock hold(mutex_);
   return decided_.wait(
-      hold, [&] { return core_.handle(&votes::is_decided, at); }, until);
+      hold, [&] { return core_.handle(is_so, at); }, until);
 }
 
 bool node::begin_change(position_t at, const abi::buffer& events, bool is_of_source, bool may_be_skipped) {
   return begin_change(at, events, [&](std::optional<table_before> before) {
     if (may_be_skipped) before.reset();
-    return keep([&](folder_state& data) { return data.begin_change(at, is_of_source, before); });
+    return keep(&folder_state::begin_change, at, is_of_source, before);
   });
 }
 
@@ -298,7 +290,7 @@ bool node::begin_decided_change(position_t at, const abi::buffer& events, bool i
   const auto may_be_on = [](const auto* flag) { return flag == nullptr || *flag; };
   const bool leaves_no_trace = folder.files_of_tables.is_idle(last_statement(events)) && !is_of_source &&
                                !may_be_on(host.names.has_binary_log) && !may_be_on(host.names.gtids.is_on) &&
-                               folder.with(&folder_state::servers_with_parts).empty();
+                               !folder.may_have_parts();
   if (!leaves_no_trace) return begin_change(at, events, is_of_source);
   return begin_change(at, events, [&](const std::optional<table_before>& /*before*/) { return true; });
 }
@@ -326,11 +318,9 @@ bool node::tell_progress() {
   const position_t read = ask(&views::last);
   while (std::optional<wire::Progress> owed = out.changes.take_owed()) {
     owed->set_read(read);
-    write_set nothing;
     wire::Message rest;
     *rest.mutable_progress() = std::move(*owed);
-    nothing.seal(rest);
-    if (out.send(nothing) == abi::ok) continue;
+    if (out.send_note(rest) == abi::ok) continue;
     out.changes.repeat();
     return false;
   }
@@ -359,7 +349,7 @@ bool node::note_void_part(std::uint64_t transaction) {
   const std::lock_guard hold(void_mutex_);
   std::vector<aborted_stream> all = undropped_void_streams();
   all.push_back({host.card.server, transaction});
-  return keep([&](folder_state& data) { return data.set_void_streams(all); });
+  return keep(&folder_state::set_void_streams, all);
 }
 
 bool node::has_void_parts() { return !undropped_void_streams().empty(); }

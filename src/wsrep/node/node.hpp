@@ -139,10 +139,10 @@ class node {
   /// removes the earlier ones from its tables.
   void note_later_part(position_t at, bool is_applying);
 
-  /// Changes what grastate.dat says. False, after `fail`, where the disk refuses.
-  template <typename Change>
-  bool keep(Change change) {
-    if (folder.with(change)) return true;
+  /// Changes what the record and grastate.dat say. False, after `fail`, where the disk refuses.
+  template <typename Change, typename... Arguments>
+  bool keep(Change change, const Arguments&... arguments) {
+    if (folder.with(change, arguments...)) return true;
     fail_for_disk();
     return false;
   }
@@ -184,8 +184,8 @@ class node {
  private:
   void fail_for_disk();
   [[nodiscard]] std::vector<aborted_stream> undropped_void_streams();
-  /// False: it is still open at that time.
-  bool await_vote(position_t at, os::instant until);
+  /// Until that is so of the change at this position. False: it is not by then.
+  bool await_votes(bool (votes::*is_so)(position_t) const, position_t at, os::instant until = os::never);
   /// Publishes the state, and frees the lock first.
   void carry_out(std::unique_lock<os::mutex>& hold);
   void carry_out(const effect::say& what) const { host.log(what.level, what.text); }

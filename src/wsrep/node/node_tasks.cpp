@@ -44,7 +44,7 @@ void node::introduce(const recovered_position& here, void* applier) {
     os::end_for_restart();
   // With these it keeps what they have sent in parts: what became of that is told next. One more, since it
   // takes the members that it was shown before for a group that had died.
-  const auto servers = folder.with([&](folder_state& data) { return data.keep_parts(here.position); });
+  const auto servers = folder.with(&folder_state::keep_parts, here.position);
   if (!servers.empty()) {
     image.members.clear();
     for (const uuid& one : servers) image.members.push_back(server_card::unknown(one));
@@ -91,7 +91,7 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
   }
   if (image.status == abi::primary && !before.history.is_nil() && before.history != image.at.history &&
       write_position(before, applier, is_last)) {
-    if (!keep([&](folder_state& data) { return data.rest(before.position); })) return false;
+    if (!keep(&folder_state::rest, before.position)) return false;
     host.rest(before);
   }
   const std::uint32_t protocol = host.protocol();
@@ -106,7 +106,7 @@ bool node::show(const effect::show& what, void* applier, bool& is_last) {
   std::vector<uuid> servers;
   for (const server_card& one : image.members)
     if (!one.server.is_nil()) servers.push_back(one.server);
-  return keep([&](folder_state& data) { return data.show(image.at.history, servers, image.at.position); });
+  return keep(&folder_state::show, image.at.history, servers, image.at.position);
 }
 
 void node::carry_out(const effect::show_last& what) {

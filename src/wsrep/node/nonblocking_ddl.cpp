@@ -24,17 +24,15 @@ constexpr auto look_for_end = 5ms;
 
 bool nonblocking_ddl::begin(position_t at, const abi::buffer& events, const nonblocking_terms& terms,
                             const std::optional<ddl_outcome>& at_origin) {
-  const bool may_have_parts = !of_.folder.with(&folder_state::servers_with_parts).empty();
-  const bool has_parts = may_have_parts && (of_.host.card.lets_commits_pass == passing::never ||
-                                            has_fragments(of_.host.names).value_or(true));
+  const bool has_parts = of_.folder.may_have_parts() && (of_.host.card.lets_commits_pass == passing::never ||
+                                                         has_fragments(of_.host.names).value_or(true));
   std::string why = obstacle(terms, has_parts);
   statement_ = {at, {static_cast<const char*>(events.bytes), events.size}, terms.closed};
   statement_.settings = terms.settings;
   const auto note = [&](std::optional<table_before> before) {
     statement_.table = before;
     if (has_parts) before.reset();
-    return of_.folder.save_statement(statement_) &&
-           of_.keep([&](folder_state& data) { return data.begin_open_change(at, before); });
+    return of_.folder.save_statement(statement_) && of_.keep(&folder_state::begin_open_change, at, before);
   };
   if (!of_.begin_change(at, events, note)) return false;
   of_.report_statement(events, false);
@@ -76,7 +74,7 @@ std::optional<position_t> nonblocking_ddl::begin_late(saved_statement statement)
 }
 
 bool nonblocking_ddl::give_up_turn(stage next) {
-  has_passed_ = of_.keep([this](folder_state& data) { return data.reach(statement_.at); });
+  has_passed_ = of_.keep(&folder_state::reach, statement_.at);
   if (has_passed_) of_.commits.enter(next);
   of_.schema.end_change();
   has_passed_ ? of_.pass(statement_.at) : of_.lose(statement_.at);
@@ -135,10 +133,7 @@ void nonblocking_ddl::let_commits_pass() {
 // An operator may lower `wsrep_slave_threads` at any time. The statement must not end before the new thread
 // has come, or a server that stops could unload this provider first.
 void nonblocking_ddl::keep_one_applier_free() {
-  const auto is_needed = [this] {
-    return is_on_applier_ && of_.appliers < 2 && !of_.life().is_leaving() && !of_.has_failed();
-  };
-  if (!is_needed()) return;
+  if (!is_on_applier_ || of_.appliers >= 2 || of_.life().is_ending()) return;
   const std::uint64_t begun = of_.appliers_begun;
   is_replaced_ = !of_.host.names.ddl.create_appliers(1, false) || is_replaced_;
   for (int step = 0; step < 1000 && of_.appliers_begun == begun; ++step) os::sleep(1ms);
@@ -149,7 +144,7 @@ bool nonblocking_ddl::hold_commits() {
   if (of_.applied.wait(admitted) != gate::end::passed) return false;
   const position_t at = of_.applied.passed();
   of_.commits.enter(stage::held, at);
-  return of_.keep([at](folder_state& data) { return data.reach(at); });
+  return of_.keep(&folder_state::reach, at);
 }
 
 bool nonblocking_ddl::has_ended(std::chrono::milliseconds patience) {
@@ -166,7 +161,7 @@ void nonblocking_ddl::end(std::optional<ddl_outcome> outcome) {
   end_escort();
   if (outcome && failure_) outcome = failure_;
   if (outcome && ends_to_try_again(of_, statement_, *outcome)) outcome.reset();
-  const bool is_kept = outcome && of_.keep([&](folder_state& data) { return data.set_outcome(outcome); });
+  const bool is_kept = outcome && of_.keep(&folder_state::set_outcome, outcome);
   if (is_kept) of_.report_statement({statement_.events.data(), statement_.events.size()}, true);
   if (has_passed_) of_.commits.enter(stage::none);
   if (!is_kept) return;

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "base/format.hpp"
-#include "wsrep/folder/own_tables.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/server/shutdown.hpp"
@@ -22,9 +21,7 @@ std::string as_sentences(std::vector<std::string> problems) {
 
 std::string problem_of_tables(const node& shell) {
   constexpr std::size_t named_max = 3;
-  const std::uint64_t* const mode = shell.host.names.mode;
-  std::vector<std::string> tables =
-      unreplicated_tables(shell.folder.tables_folder(), mode == nullptr ? 0 : *mode);
+  std::vector<std::string> tables = shell.folder.local_tables();
   if (tables.empty()) return {};
   const std::size_t unnamed = tables.size() - std::min(tables.size(), named_max);
   tables.resize(tables.size() - unnamed);

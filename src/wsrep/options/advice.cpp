@@ -31,7 +31,7 @@ log_level level_of_risk(std::string_view own_address) {
 
 std::string exposed_history_file(const server& of, const config& how) {
   namespace fs = std::filesystem;
-  const fs::path tables = of.names.tables_folder != nullptr ? of.names.tables_folder : of.folder;
+  const fs::path tables = of.tables_folder();
   const fs::path file = tables / *how.get("gcache.dir") / *how.get("gcache.name");
   const fs::path below = file.lexically_normal().parent_path().lexically_relative(tables.lexically_normal());
   return below.empty() || below == "." || *below.begin() == ".." ? "" : file.string();

@@ -40,6 +40,10 @@ class server {
   const configuration configured;
   mutable lost_streams lost{names};
 
+  /// `datadir`. `wsrep_data_home_dir` may name another `folder`.
+  [[nodiscard]] std::string tables_folder() const {
+    return names.tables_folder != nullptr ? names.tables_folder : folder;
+  }
   /// `wsrep_sst_method`; empty if the server does not tell.
   [[nodiscard]] std::string sst_method() const;
 

@@ -155,7 +155,7 @@ void copies::expect(const view& group) {
 
 void copies::hide_former_data() const {
   if (of_.host.names.hide_folder == nullptr) return;
-  for (const std::string& name : former_data(of_.folder.tables_folder(), of_.host.configured).shelters())
+  for (const std::string& name : former_data(of_.host.tables_folder(), of_.host.configured).shelters())
     of_.host.names.hide_folder(name.c_str());
 }
 
@@ -166,7 +166,7 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
   const server& host = of_.host;
   if (host.names.are_tables_open() && data.sst_method != "mysqldump")
     return std::nullopt;  // no script will run
-  const former_data former(of_.folder.tables_folder(), host.configured);
+  const former_data former(of_.host.tables_folder(), host.configured);
   const auto say_place = [&](const std::string& place) {
     host.log(level_of_risk(host.address),
              "the data that this server had before it joined this cluster are now in " + place +
@@ -183,7 +183,7 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
   const bool has_been_member = has_position && of_.folder.with(&folder_state::has_been_member);
   const bool is_given_up = of_.folder.with(&folder_state::has_given_up);
   const bool is_of_cluster = data.history == at.history || has_been_member || is_given_up;
-  if (is_of_cluster || !has_user_tables(of_.folder.tables_folder())) return std::nullopt;
+  if (is_of_cluster || !has_user_tables(of_.host.tables_folder())) return std::nullopt;
   const auto kept = former.keep(data.sst_method, host.names.binary_log_index(), time_of_day());
   if (!kept)
     return "this server has tables of its own, and was never in this cluster. An SST would erase them, and "

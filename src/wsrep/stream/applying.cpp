@@ -110,7 +110,7 @@ void grant_to_creator(const node& at, const std::vector<std::string>& grants) {
 
 /// Of a statement that this server has run, or skipped. False: it has failed, and differs or may differ.
 bool follows_verdict(node& at, position_t change, const std::optional<ddl_outcome>& own) {
-  const bool may_have_streams = !at.folder.with(&folder_state::servers_with_parts).empty();
+  const bool may_have_streams = at.folder.may_have_parts();
   if (own) at.vote_on_ddl(change, result_vote(*own, may_have_streams && at.ddl.may_have_ended_streams()));
   const std::optional<ddl_status> end = await_verdict(at, change);
   if (!end) return false;
@@ -315,7 +315,7 @@ task late_statement_task(node& at, position_t change, position_t after) {
     const auto goes_on = [&] { return !at.has_failed() && at.applied.passed() >= after; };
     std::optional<ddl_outcome> known = own_outcome(at);
     if (goes_on() && !known && (known = failure_in_cluster(at, change)))
-      at.keep([&](folder_state& data) { return data.set_outcome(known); });
+      at.keep(&folder_state::set_outcome, known);
     if (goes_on() && !known && !statement) {
       at.keep(&folder_state::mark_in_doubt);
       at.decide(
@@ -353,7 +353,7 @@ task closing_task(node& at, position_t change, const ddl_outcome& verdict, const
       at.lose(where.position);
       return leave_at_end(at, change, *own);
     }
-    if (!at.keep([&](folder_state& data) { return data.begin_closing(where.position); }) ||
+    if (!at.keep(&folder_state::begin_closing, where.position) ||
         !at.write_position(where, applier, is_last) || !at.folder.close_change())
       return fail_to_write(at, where.position);
     at.report_statement({}, false);

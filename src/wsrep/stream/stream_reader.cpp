@@ -45,8 +45,7 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
              : has_unconfirmed_ddl ? ddl_votes::data::unconfirmed
                                    : ddl_votes::data::sound);
   const bool is_copy =
-      of_.decide(&stays::enter, here, !of_.folder.with(&folder_state::servers_with_parts).empty(),
-                 of_.folder.with(&folder_state::members));
+      of_.decide(&stays::enter, here, of_.folder.may_have_parts(), of_.folder.with(&folder_state::members));
   awaits_take_over_ = takes_over && here && !is_copy;
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
   const bool may_go_on = is_chosen_ || !is_unverified();
@@ -126,13 +125,11 @@ void stream_reader::pay() {
   const wire::Message* const note = order_.note();
   bool owes = note != nullptr || news.is_owed;
   if (owes) {
-    write_set nothing;
     wire::Message rest = note != nullptr ? *note : wire::Message();
     rest.set_returned(news.returned);
     if (std::ranges::count(of_.folder.with(&folder_state::part_senders), of_.host.card.server) == 0)
       rest.set_no_parts_before(news.view);
-    nothing.seal(rest);
-    owes = of_.out.send(nothing, rest.has_skip() ? skip_cookie : 0) == abi::connection_failed;
+    owes = of_.out.send_note(rest, rest.has_skip() ? skip_cookie : 0) == abi::connection_failed;
     if (!owes) {
       order_.note_sent();
       of_.decide(&views::note_sent);
@@ -284,8 +281,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   if (has_parted()) return;
   const wire::Message& said = got.said;
   const position_t at = one.at;
-  if (is_part(said.flags()))
-    of_.keep([&](folder_state& data) { return data.add_part_sender(from_abi(server_of(one, said))); });
+  if (is_part(said.flags())) of_.keep(&folder_state::add_part_sender, from_abi(server_of(one, said)));
   const bool has_passed = judged.what == verdict::passed;
   const bool is_ddl = (said.flags() & abi::isolated) != 0 || said.creates_table();
   if (is_ddl) comparisons_.note_ddl();
@@ -297,9 +293,8 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     return take_nothing(at);
   of_.counted.index_size = order_.index().size();
   if (has_passed && is_part(said.flags()) && (said.flags() & abi::ends) != 0 &&
-      !of_.folder.with([&](folder_state& data) {
-        return data.spare({from_abi(server_of(one, said)), said.transaction()});
-      })) {
+      !of_.folder.with(&folder_state::spare,
+                       aborted_stream{from_abi(server_of(one, said)), said.transaction()})) {
     of_.fail("a streamed transaction commits whose fragments this server has dropped after its crash");
     return of_.lose(at);
   }

@@ -166,7 +166,7 @@ class VotesOfThePast : public Votes {
  protected:
   VotesOfThePast() {
     timed_out.has_no_effect = true;
-    one.look_ahead();
+    one.begin_wait();
   }
   static view a_alone(position_t start) {
     view made = three();
