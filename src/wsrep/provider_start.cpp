@@ -82,7 +82,7 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
 }
 
 folder_facts provider::gather_facts(const config& how, bool is_bootstrap) const {
-  std::optional<recovered_position> tables = found_.position ? from_abi(*found_.position) : given_;
+  std::optional<recovered_position> tables = found_.position ? found_.position : given_;
   if (found_.has_none) tables.emplace();
   const std::string state_file = *how.get("node.state_dir") + "/" + *how.get("node.state_file");
   folder_facts facts = read_folder_facts(node_.host.folder, state_file, tables);

@@ -61,9 +61,7 @@ class sequence_taker {
   /// What was done since nothing moved.
   virtual void warn(const std::string& what) = 0;
   /// Why nothing moves; empty once that is over.
-  virtual void tell_wait(const std::string& why) {
-    if (!why.empty()) warn(why);
-  }
+  virtual void tell_wait(const std::string& why) = 0;
   /// An operator has said that no other server has more.
   [[nodiscard]] virtual bool is_chosen() const { return false; }
   /// The group goes on from the data of this server only if it is chosen.

@@ -50,22 +50,10 @@ void write_set::seal(wire::Message& rest) {
   for (std::size_t i = 1; i <= length_bytes; ++i, size >>= 7U)
     head.at(i) = static_cast<char>((size & 0x7fU) | (i < length_bytes ? 0x80U : 0U));
   std::ranges::copy(head, file_ ? file_->data() : bytes_.data());
-  for (const touched& one : keys.merged()) {
-    switch (one.how) {
-      case abi::shared:
-        rest.add_shared(one.path);
-        break;
-      case abi::reference:
-        rest.add_reference(one.path);
-        break;
-      case abi::update:
-        rest.add_update(one.path);
-        break;
-      case abi::exclusive:
-        rest.add_exclusive(one.path);
-        break;
-    }
-  }
+  // By `abi::key_type`.
+  const std::array lists{rest.mutable_shared(), rest.mutable_reference(), rest.mutable_update(),
+                         rest.mutable_exclusive()};
+  for (const touched& one : keys.merged()) lists.at(static_cast<std::size_t>(one.how))->Add(one.path);
   rest.AppendToString(&bytes_);
   flush();
   sealed_ = all().size();

@@ -1,7 +1,10 @@
 #include "wsrep/core/donor_choice.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <random>
+
+#include "base/format.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -9,20 +12,6 @@ namespace {
 // Words of a request's purpose.
 constexpr std::string_view notice_word = "notice", reliable_word = "reliable",
                            segment_word = "segment=", given_up_word = "given-up";
-
-/// Without blanks around them. Empty parts stay.
-std::vector<std::string_view> parts_of(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  for (std::size_t begin = 0; begin <= text.size();) {
-    const std::size_t end = std::min(text.find(separator, begin), text.size());
-    std::string_view part = text.substr(begin, end - begin);
-    while (part.starts_with(' ')) part.remove_prefix(1);
-    while (part.ends_with(' ')) part.remove_suffix(1);
-    parts.push_back(part);
-    begin = end + 1;
-  }
-  return parts;
-}
 
 /// A server whose name is not unique has its address or a suffix behind that: see member_name.hpp. MariaDB
 /// refuses the signs in such a name in `wsrep_sst_donor`, so `_` stands for each of them.
@@ -39,7 +28,9 @@ bool has_server_name(const std::string& member, const std::string& name) {
 
 donor_list donor_list::parse(std::string_view text) {
   donor_list list{{}, false};
-  for (const std::string_view name : parts_of(text, ',')) {
+  const std::string terminated = std::string(text) + ',';  // so an empty name at the end counts
+  for (const std::string_view part : base::split(terminated, ',')) {
+    const std::string_view name = boost::trim_copy_if(part, boost::is_any_of(" "));
     if (name.empty())
       list.allows_others = true;
     else
@@ -93,11 +84,11 @@ void add_given_up(std::vector<donor_request>& round) {
 }
 
 bool says_given_up(std::string_view purpose) {
-  return std::ranges::count(parts_of(purpose, ' '), given_up_word) != 0;
+  return std::ranges::count(base::split(purpose, ' '), given_up_word) != 0;
 }
 
 std::optional<std::string> refusal_to_donate(const donor_state& donor, std::string_view purpose) {
-  for (const std::string_view word : parts_of(purpose, ' ')) {
+  for (const std::string_view word : base::split(purpose, ' ')) {
     if (word == notice_word) return "the joiner's wsrep_sst_donor does not name this server";
     if (word == reliable_word && donor.has_failed) return "its last copy has failed";
     if (word.starts_with(segment_word) && word.substr(segment_word.size()) != std::to_string(donor.segment))

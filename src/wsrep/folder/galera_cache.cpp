@@ -1,16 +1,16 @@
 #include "wsrep/folder/galera_cache.hpp"
 
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
-#include <cstring>
 #include <map>
 #include <optional>
 #include <string_view>
+
+#include "base/format.hpp"
+#include "wsrep/folder/grastate_file.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -33,49 +33,29 @@ static_assert(sizeof(entry_head) == 24);
 
 class open_file {
  public:
-  explicit open_file(const std::string& path) : file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {
-    struct stat about {};
-    if (file_ >= 0 && ::fstat(file_, &about) == 0) size_ = static_cast<std::uint64_t>(about.st_size);
-  }
+  explicit open_file(const std::string& path) : file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {}
   open_file(const open_file&) = delete;
   open_file& operator=(const open_file&) = delete;
   ~open_file() {
     if (file_ >= 0) ::close(file_);
   }
-  [[nodiscard]] std::uint64_t size() const { return size_; }
   [[nodiscard]] bool read(std::uint64_t at, void* into, std::size_t bytes) const {
-    return at + bytes <= size_ &&
-           ::pread(file_, into, bytes, static_cast<off_t>(at)) == static_cast<ssize_t>(bytes);
+    return ::pread(file_, into, bytes, static_cast<off_t>(at)) == static_cast<ssize_t>(bytes);
   }
 
  private:
   int file_;
-  std::uint64_t size_ = 0;
 };
 
-/// `key: value` on each line.
-std::map<std::string, std::string, std::less<>> fields_of(std::string_view text) {
-  std::map<std::string, std::string, std::less<>> made;
-  while (!text.empty()) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
+/// It has `key: value` on each line. Empty if there is no such file.
+std::map<std::string, std::string> preamble_of(const open_file& file) {
+  std::array<char, text_bytes + 1> text{};  // ends with a zero
+  std::map<std::string, std::string> fields;
+  if (!file.read(0, text.data(), text_bytes)) return fields;
+  for (const std::string_view line : base::split(text.data(), '\n'))
     if (const std::size_t colon = line.find(": "); colon != line.npos)
-      made.emplace(line.substr(0, colon), line.substr(colon + 2));
-  }
-  return made;
-}
-
-std::uint64_t number_in(const std::string& text) {
-  std::uint64_t made = 0;
-  std::from_chars(text.data(), text.data() + text.size(), made);
-  return made;
-}
-
-/// Empty if there is no such file.
-std::map<std::string, std::string, std::less<>> preamble_of(const open_file& file) {
-  std::array<char, text_bytes> page{};
-  if (!file.read(0, page.data(), page.size())) return {};
-  return fields_of({page.data(), ::strnlen(page.data(), page.size())});
+      fields.emplace(line.substr(0, colon), line.substr(colon + 2));
+  return fields;
 }
 
 bool is_galeras(const std::string& path) { return preamble_of(open_file(path)).contains("GID"); }
@@ -83,25 +63,16 @@ bool is_galeras(const std::string& path) { return preamble_of(open_file(path)).c
 /// Where the oldest entry is; nothing where the cache was not closed in order at this position.
 std::optional<std::uint64_t> first_entry(const open_file& file, const recovered_position& at) {
   auto said = preamble_of(file);
-  const std::uint64_t first = number_in(said["offset"]);
+  const std::uint64_t first = parse_seqno(said["offset"]).value_or(0);
   const bool is_whole = said["Version"] == "2" && said["synced"] == "1" &&
-                        said["GID"] == to_string(at.history) && number_in(said["seqno_max"]) == at.position;
+                        said["GID"] == to_string(at.history) && parse_seqno(said["seqno_max"]) == at.position;
   return is_whole && first >= entries_start ? std::optional(first) : std::nullopt;
 }
 
-/// What the entries say up to now.
+/// What the entries say.
 struct findings {
   position_t transaction = 0;           ///< the last one
   std::vector<position_t> memberships;  ///< positions of changes of membership
-
-  void note(const entry_head& one) {
-    if (one.position <= 0) return;
-    const auto at = static_cast<position_t>(one.position);
-    if (one.kind == membership)
-      memberships.push_back(at);
-    else
-      transaction = std::max(transaction, at);
-  }
 };
 
 /// Nothing where the file is not of this kind.
@@ -118,7 +89,11 @@ std::optional<findings> read_entries(const open_file& file, std::uint64_t first)
       continue;
     }
     if (one.bytes < sizeof one) return std::nullopt;
-    made.note(one);
+    const auto position = static_cast<position_t>(std::max<std::int64_t>(one.position, 0));
+    if (one.kind == membership)
+      made.memberships.push_back(position);
+    else
+      made.transaction = std::max(made.transaction, position);
     at += one.bytes;
   }
   return made;

@@ -16,8 +16,7 @@ namespace {
 
 /// A file of the binary log by its name and its size, which any event changes.
 std::uint64_t hash_of_log(const std::string& path) {
-  const std::string text = path + " " + std::to_string(os::size_of(path));
-  return hash_part(0, text.data(), text.size());
+  return hash_key(path + " " + std::to_string(os::size_of(path)));
 }
 
 constexpr std::size_t uuid_bytes = 16, time_bytes = 8;
@@ -37,8 +36,6 @@ std::optional<std::uint64_t> writer_of_definition(std::string_view bytes) {
       bytes.size() >= version_at + uuid_bytes && bytes.substr(header_bytes).starts_with(version_field);
   return has_version ? std::optional(writer_of(&bytes[version_at])) : std::nullopt;
 }
-
-std::uint64_t hash_of(std::string_view bytes) { return hash_part(0, bytes.data(), bytes.size()); }
 
 }  // namespace
 
@@ -160,7 +157,7 @@ std::optional<table_before> table_files::look_before(const abi::buffer& events) 
   std::array<unsigned char, uuid_bytes> own_uuid{};
   names_.make_uuid(own_uuid.data());
   return table_before{.tables = tables->position,
-                      .definition = hash_of(*definition),
+                      .definition = hash_key(*definition),
                       .binary_log = logs.empty() ? 0 : hash_of_log(logs.back()),
                       .milliseconds = os::milliseconds_since_1970(),
                       .path = *path,
@@ -173,7 +170,7 @@ table_effect table_files::effect_since(const table_before& before, bool is_recov
   // A power cut can take back the renaming of the new definition, although InnoDB has the new table. The
   // recovery removes that file if it undoes or completes the statement.
   if (is_recovered && has_temporary_definition_beside(before.path)) return table_effect::unknown;
-  if (hash_of(*definition) == before.definition) {
+  if (hash_key(*definition) == before.definition) {
     // A statement that changes nothing must not be logged twice. Each start begins another file.
     const auto is_as_before = [&](const std::string& log) { return hash_of_log(log) == before.binary_log; };
     const bool is_unlogged =

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/format.hpp"
-#include "wsrep/certify/key_path.hpp"
+#include "hauberk/certification.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -97,10 +97,8 @@ std::string expanded(std::string_view query) {
 
 std::uint64_t hash_of(sql_row values) {
   std::uint64_t hash = 0;
-  for (const char* const value : values) {
-    const std::string text = value == nullptr ? "" : std::string("=") + value;
-    hash = hash_part(hash, text.data(), text.size());
-  }
+  for (const char* const value : values)
+    hash = hash_key(value == nullptr ? "" : std::string("=") + value, hash);
   return hash;
 }
 

@@ -1,32 +1,36 @@
 #include "wsrep/options/advice.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "base/format.hpp"
 #include "wsrep/options/live_options.hpp"
-#include "wsrep/options/settings.hpp"
 
 namespace hauberk::wsrep {
 
 namespace {
 
 /// Whether a list of addresses or networks has some, and all of them are on the loopback interface.
-bool is_loopback_only(const std::string& list) {
+bool is_loopback_only(std::string_view list) {
   const auto is_loopback = [](std::string_view one) {
     if (const std::size_t scheme = one.find("://"); scheme != one.npos) one.remove_prefix(scheme + 3);
     return one == "::1" || one.starts_with("[::1]") || one.substr(0, one.find(':')) == "localhost" ||
            (one.starts_with("127.") && one.find_first_not_of("0123456789.:/") == one.npos);
   };
-  const std::vector<std::string> all = split_names(list);
+  std::vector<std::string_view> all = base::split(list, ',');
+  for (std::string_view& one : all) one = boost::trim_copy_if(one, boost::is_any_of(" "));
+  std::erase(all, "");
   return !all.empty() && std::ranges::all_of(all, is_loopback);
 }
 
 }  // namespace
 
 log_level level_of_risk(std::string_view own_address) {
-  return is_loopback_only(std::string(own_address)) ? log_level::info : log_level::warning;
+  return is_loopback_only(own_address) ? log_level::info : log_level::warning;
 }
 
 std::string exposed_history_file(const server& of, const config& how) {

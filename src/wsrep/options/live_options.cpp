@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <charconv>
 #include <cmath>
@@ -19,9 +20,7 @@ using namespace std::chrono_literals;
 constexpr const char* read_timeout_key = "repl.causal_read_timeout";
 
 std::string_view without_blanks(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
+  return boost::trim_copy_if(text, boost::is_any_of(" "));
 }
 
 /// The next `;` that is in no quotes.

@@ -1,8 +1,5 @@
 #include "wsrep/options/settings.hpp"
 
-#include "base/format.hpp"
-#include "hauberk/config.hpp"
-
 namespace hauberk::wsrep {
 
 std::string option_line(std::string_view key, std::string_view value) {
@@ -25,16 +22,6 @@ std::string settings_text(const server& from, const cluster_address& to) {
   made += profile_line;
   if (to.founds) made += option_line("pc.bootstrap", "yes");
   return made;
-}
-
-std::vector<std::string> split_names(std::string_view text) {
-  std::vector<std::string> all;
-  for (std::string_view one : base::split(text, ',')) {
-    while (!one.empty() && one.front() == ' ') one.remove_prefix(1);
-    while (!one.empty() && one.back() == ' ') one.remove_suffix(1);
-    if (!one.empty()) all.emplace_back(one);
-  }
-  return all;
 }
 
 }  // namespace hauberk::wsrep

@@ -3,7 +3,6 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "wsrep/server/server.hpp"
 
@@ -22,8 +21,5 @@ inline constexpr const char* profile_line = "node.profile=mariadb\n";
 [[nodiscard]] std::string option_line(std::string_view key, std::string_view value);
 /// For `config::parse`. What the server's own option line says counts more than our defaults.
 [[nodiscard]] std::string settings_text(const server& from, const cluster_address& to);
-
-/// Names with commas between them.
-[[nodiscard]] std::vector<std::string> split_names(std::string_view text);
 
 }  // namespace hauberk::wsrep

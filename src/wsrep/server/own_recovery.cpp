@@ -23,13 +23,13 @@ std::string position_in(const std::string& output) {
   return output.substr(begin, output.find_first_of(" \n", begin) - begin);
 }
 
-std::optional<abi::gtid> parse_position(std::string_view text) {
+std::optional<recovered_position> parse_position(std::string_view text) {
   const std::size_t colon = text.find(':');
   const auto history = parse_uuid(text.substr(0, colon));
   if (!history || colon == std::string_view::npos) return std::nullopt;
   abi::gtid read{to_abi(*history), abi::no_seqno};
   std::from_chars(text.data() + colon + 1, text.data() + text.size(), read.position);
-  return from_abi(read) ? std::optional(read) : std::nullopt;
+  return from_abi(read);
 }
 
 /// Later errors only follow from the first. One about an option file comes before the log has its form.
@@ -76,8 +76,8 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
   const auto say = [log](abi::log_level level, const std::string& text) {
     if (log != nullptr) log(level, text.c_str());
   };
-  const auto conclude = [&](const std::optional<abi::gtid>& found) {
-    if (given && given != (found ? from_abi(*found) : std::nullopt))
+  const auto conclude = [&](const std::optional<recovered_position>& found) {
+    if (given && given != found)
       say(abi::log_warning,
           "wsrep_start_position is not the position of the tables, and is ignored: remove it from the "
           "options");
@@ -88,8 +88,7 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
     if (const void* const level = names.value(names.variable("innodb_force_recovery")))
       refuse_forced_recovery(*static_cast<const unsigned long*>(level));
     if (names.position_in_tables == nullptr) return {};
-    const abi::gtid read = names.position_in_tables();
-    return conclude(from_abi(read) ? std::optional(read) : std::nullopt);
+    return conclude(from_abi(names.position_in_tables()));
   }
 
   say(abi::log_info,
@@ -135,7 +134,7 @@ own_recovery recover_position(abi::log_call log, bool may_have_crashed,
     say(abi::log_warning, "this server can only take a copy from a running cluster: " + failure);
     return {.failure = failure};
   }
-  const std::optional<abi::gtid> found = parse_position(text);
+  const std::optional<recovered_position> found = parse_position(text);
   say(abi::log_info, found ? "the tables are at " + text : "the tables have no position");
   if (!found) return conclude(found);
   // The server has allocated this variable, and frees it at its end.

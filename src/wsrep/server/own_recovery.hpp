@@ -13,10 +13,10 @@
 namespace hauberk::wsrep {
 
 struct own_recovery {
-  std::optional<abi::gtid> position{};  ///< nothing also if the tables have none
-  std::string failure{};                ///< why they could not be read, and what to do
-  bool has_none = false;                ///< they were read, and have no position
-  bool is_unchecked = false;            ///< they could not be read, and a file or an option stands in
+  std::optional<recovered_position> position{};  ///< nothing also if the tables have none
+  std::string failure{};                         ///< why they could not be read, and what to do
+  bool has_none = false;                         ///< they were read, and have no position
+  bool is_unchecked = false;  ///< they could not be read, and a file or an option stands in
 };
 
 /// Does what that unit does, and gives the server the result as its `wsrep_start_position`. Before anything

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cmath>
 #include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -259,8 +260,7 @@ std::vector<std::string> grants_to_creator(const server_exports& names, const sq
   };
   if (!routine || !(lacks(execute) || lacks(alter_routine))) return {};
   const auto as_text = [](std::string_view text) {
-    return "_utf8mb3 x'" +
-           base::join(text, "", [](unsigned char one) { return fmt::format("{:02x}", one); }) + "'";
+    return "_utf8mb3 x'" + base::hex(std::as_bytes(std::span(text))) + "'";
   };
   const std::string query = fmt::format(
       "SET STATEMENT lock_wait_timeout=5 FOR SELECT CONCAT('GRANT EXECUTE, ALTER ROUTINE ON ', routine_type, "

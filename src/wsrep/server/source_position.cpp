@@ -12,6 +12,7 @@
 #include "base/format.hpp"
 #include "wsrep/os/files.hpp"
 #include "wsrep/server/local_session.hpp"
+#include "wsrep/server/shutdown.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -223,8 +224,7 @@ void source_position::take_turn(bool is_first) {
 // one whose statement was refused for it. That one may still be about to end.
 void source_position::resume_replication() {
   for (int naps = 0; naps < 20 && !is_ending_; ++naps) os::sleep(50ms);
-  const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
-  if (is_ending_ || (is_shutting_down != nullptr && *is_shutting_down)) return;
+  if (is_ending_ || is_shutting_down(host_)) return;
   const local_session session(names_);
   const auto has = [&](std::string_view statement, std::string_view value) {
     bool is_so = false;
@@ -242,8 +242,7 @@ void source_position::resume_replication() {
   // Unless the server has been ready all the time, a thread that shows that error may be waiting to restart.
   if (!has("SHOW STATUS LIKE 'wsrep_ready'", "ON") || turns_ != 1) return;
   const auto run_for = [&](const std::string& name, std::initializer_list<const char*> statements) {
-    std::string digits;
-    for (const char one : name) digits += fmt::format("{:02x}", static_cast<unsigned char>(one));
+    const std::string digits = base::hex(std::as_bytes(std::span(name)));
     if (!session.run("SET default_master_connection = _utf8 x'" + digits + "'") ||
         !std::ranges::all_of(statements, [&](const char* one) { return session.run(one); }))
       host_.log(log_level::error, "replication could not be started again: " + session.failure());
@@ -292,8 +291,7 @@ void source_position::start_replication() {
   if (is_replica && is_in_doubt_)
     return host_.log(log_level::error,
                      "replication stays stopped until its last DDL is checked: run START ALL SLAVES then");
-  const volatile bool* const is_shutting_down = host_.names.is_shutting_down;
-  if ((is_known && !is_replica) || (is_shutting_down != nullptr && *is_shutting_down)) return;
+  if ((is_known && !is_replica) || is_shutting_down(host_)) return;
   if (!is_known || !session.run("START ALL SLAVES"))
     host_.log(log_level::error, "replication could not be started: " + session.failure() +
                                     ". Run START ALL SLAVES if this server is a replica");

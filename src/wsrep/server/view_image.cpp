@@ -59,9 +59,8 @@ std::vector<server_card> sorted_cards(const view& from) {
   std::vector<server_card> made, arbitrators;
   for (const member& one : from.members)
     (one.arbitrator ? arbitrators : made).push_back(server_card::of(one));
-  const auto is_before = [](const server_card& a, const server_card& b) { return a.is_before(b); };
-  std::ranges::sort(made, is_before);
-  std::ranges::sort(arbitrators, is_before);
+  std::ranges::sort(made, &server_card::is_before);
+  std::ranges::sort(arbitrators, &server_card::is_before);
   made.insert(made.end(), arbitrators.begin(), arbitrators.end());
   return made;
 }

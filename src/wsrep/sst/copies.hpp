@@ -3,6 +3,7 @@
 // same way.
 #pragma once
 
+#include <atomic>
 #include <functional>
 #include <list>
 #include <optional>
@@ -50,10 +51,9 @@ class copies {
 
   /// Ends what is under way.
   void stop();
-  void resume();
+  void resume() { is_stopping_ = false; }
 
  private:
-  [[nodiscard]] bool is_stopping() const;
   struct script_end {
     int code = 0;
     std::optional<recovered_position> upto;
@@ -76,10 +76,10 @@ class copies {
   node& of_;
   const brake commits_;
   std::vector<server_card> members_;  // of the group that the next copy comes from, and this server
-  mutable os::mutex mutex_;
+  os::mutex mutex_;
   os::condition changed_;
   std::optional<script_end> taken_, given_;
-  bool is_stopping_ = false;
+  std::atomic<bool> is_stopping_{false};  // set under the mutex
   std::list<os::thread> givers_;
 };
 

@@ -105,7 +105,6 @@ reading_duty::found stream_reader::read_next() noexcept {
 // A joiner may first look for its own group. And if it asks for the history file before that is ready, it
 // asks again a second later.
 bool stream_reader::expects_joiners() const {
-  using namespace std::chrono_literals;
   const auto suspect_timeout = duration_of(option_of(from_, "evs.suspect_timeout"));
   return suspect_timeout && os::now() < began_at_ + 2 * *suspect_timeout + 3s;
 }
@@ -221,7 +220,7 @@ void stream_reader::take(const message& one) {
   order_.index().set_optimistic(options_.is_optimistic());
   const ordered next{one.position, one.sender, one.mine()};
   if (const position_t since = got_.said.open_since(); since != 0 && !next.is_mine)
-    check_open_stream(from_abi(server_of(next, got_.said)), since);
+    check_open_stream(server_of(next, got_.said), since);
   if (of_.has_ddl_votes() || got_.said.has_ddl() || got_.said.has_vote())
     count_ddl_votes(&ddl_votes::take_message, one.position, one.sender, got_.said);
   order_.take(next, got_, one.payload);
@@ -281,7 +280,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   if (has_parted()) return;
   const wire::Message& said = got.said;
   const position_t at = one.at;
-  if (is_part(said.flags())) of_.keep(&folder_state::add_part_sender, from_abi(server_of(one, said)));
+  if (is_part(said.flags())) of_.keep(&folder_state::add_part_sender, server_of(one, said));
   const bool has_passed = judged.what == verdict::passed;
   const bool is_ddl = (said.flags() & abi::isolated) != 0 || said.creates_table();
   if (is_ddl) comparisons_.note_ddl();
@@ -293,8 +292,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
     return take_nothing(at);
   of_.counted.index_size = order_.index().size();
   if (has_passed && is_part(said.flags()) && (said.flags() & abi::ends) != 0 &&
-      !of_.folder.with(&folder_state::spare,
-                       aborted_stream{from_abi(server_of(one, said)), said.transaction()})) {
+      !of_.folder.with(&folder_state::spare, aborted_stream{server_of(one, said), said.transaction()})) {
     of_.fail("a streamed transaction commits whose fragments this server has dropped after its crash");
     return of_.lose(at);
   }
@@ -336,7 +334,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   if (has_passed && is_void && !is_first && !of_.note_void_part(said.transaction())) return of_.lose(at);
   if (!has_passed || is_void) return of_.pass(at);
   // From an earlier stay of this process. No view need lack this server, so none would end that transaction.
-  if (is_part(said.flags()) && is_first && from_abi(server_of(one, said)) == of_.host.card.server)
+  if (is_part(said.flags()) && is_first && server_of(one, said) == of_.host.card.server)
     of_.voided.add(said.transaction(), true);
   ++of_.counted.received;
   of_.counted.received_bytes += got.data.size();
@@ -353,7 +351,7 @@ task stream_reader::task_of(const ordered& one, const received_set& got, positio
                  said.has_name_case() ? std::optional(said.name_case()) : std::nullopt,
                  source_of(said),
                  {{to_abi(of_.history()), static_cast<abi::seqno>(one.at)},
-                  {server_of(one, said), said.transaction(), said.client()},
+                  {to_abi(server_of(one, said)), said.transaction(), said.client()},
                   static_cast<abi::seqno>(after)},
                  lasting_bytes::of(got, got.data),
                  said.open_since(),
@@ -374,9 +372,9 @@ void stream_reader::push(task one) {
   if (of_.life().is_holding() && of_.queue.holds_much()) of_.decide(&server_life::end_holding);
 }
 
-abi::id stream_reader::server_of(const ordered& one, const wire::Message& said) const {
+uuid stream_reader::server_of(const ordered& one, const wire::Message& said) const {
   const auto from = servers_.find(one.sender);
-  abi::id server = from == servers_.end() ? abi::id{} : from->second;
+  uuid server = from == servers_.end() ? uuid() : from->second;
   if (said.server().size() == server.bytes.size()) std::ranges::copy(said.server(), server.bytes.begin());
   return server;
 }
@@ -400,7 +398,7 @@ void stream_reader::take_past_view(const view& then) {
 void stream_reader::learn_servers(const view& now) {
   of_.counted.index_size = order_.index().size();
   servers_.clear();
-  for (const member& one : now.members) servers_[one.name] = to_abi(server_card::of(one).server);
+  for (const member& one : now.members) servers_[one.name] = server_card::of(one).server;
   const member* const own = find_own(now, of_.host.card);
   const bool is_new = now.start > std::exchange(view_at_, now.start);
   if (is_new && (own == nullptr || std::ranges::count(now.joined, own->name) != 0)) of_.out.streams.end_all();

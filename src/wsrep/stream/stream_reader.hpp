@@ -90,7 +90,7 @@ class stream_reader final : private sequence_taker {
   [[nodiscard]] bool take_progress(const ordered& one, const wire::Progress& said);
   void start_postponed(position_t after);
   [[nodiscard]] task task_of(const ordered& one, const received_set& got, position_t after, ddl_order among);
-  [[nodiscard]] abi::id server_of(const ordered& one, const wire::Message& said) const;
+  [[nodiscard]] uuid server_of(const ordered& one, const wire::Message& said) const;
   void push(task one);
 
   node& of_;
@@ -103,7 +103,7 @@ class stream_reader final : private sequence_taker {
   sequencer order_;
   comparisons comparisons_{of_};
   received_set got_;
-  std::map<std::string, abi::id, std::less<>> servers_;
+  std::map<std::string, uuid, std::less<>> servers_;
   position_t last_message_ = 0;
   position_t last_change_ = 0;  // that may have added a foreign key; or where the stay has begun
   position_t postponed_ = 0;    // non-blocking DDL that may not have begun here

@@ -33,6 +33,7 @@ class Sequencer : public testing::Test, protected sequence_taker {
   void set_apart(bool is_so) override { taken.emplace_back(is_so ? "apart" : "not apart"); }
   void need_copy(const std::string& /*why*/) override { taken.emplace_back("copy"); }
   void warn(const std::string& /*what*/) override {}
+  void tell_wait(const std::string& /*why*/) override {}
   [[nodiscard]] bool keeps_history() const override { return is_durable_; }
 
   void start_cut_in_change(position_t change) {
