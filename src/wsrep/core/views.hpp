@@ -52,9 +52,9 @@ class views {
   /// One that this server was not in.
   void take_past_view(const view& then, const surroundings& around);
 
-  /// See `sequence_taker`.
   /// The server has no data, and has had no view with a quorum: as with `pc.wait_prim=no`.
   [[nodiscard]] bool has_shown_none() const noexcept { return stay_.founds; }
+  /// See `sequence_taker`.
   void set_apart(bool is_so) {
     common_.add(effect::keep{[is_so](folder_state& data) { return data.set_apart(is_so); }, !is_so});
   }

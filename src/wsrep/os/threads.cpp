@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <ctime>
+#include <memory>
 #include <thread>
 #include <vector>
 
@@ -22,30 +23,20 @@ struct reserve {
   }
 };
 
-class loan {
- public:
-  loan() {
-    reserve& from = reserve::all();
-    const std::lock_guard hold(from.mutex);
-    if (!from.free.empty()) {
-      word_ = from.free.back();
-      from.free.pop_back();
-    } else {
-      word_ = new wake_word;
-    }
-  }
-  loan(const loan&) = delete;
-  loan& operator=(const loan&) = delete;
-  ~loan() {
-    reserve& to = reserve::all();
-    const std::lock_guard hold(to.mutex);
-    to.free.push_back(word_);
-  }
-  [[nodiscard]] wake_word& word() const noexcept { return *word_; }
+wake_word* borrow() {
+  reserve& from = reserve::all();
+  const std::lock_guard hold(from.mutex);
+  if (from.free.empty()) return new wake_word;
+  wake_word* const one = from.free.back();
+  from.free.pop_back();
+  return one;
+}
 
- private:
-  wake_word* word_;
-};
+void give_back(wake_word* one) {
+  reserve& to = reserve::all();
+  const std::lock_guard hold(to.mutex);
+  to.free.push_back(one);
+}
 
 }  // namespace
 
@@ -68,8 +59,8 @@ void sleep_on(word& on, std::uint32_t value, instant until) noexcept {
 void wake_one(word& on) noexcept { ::syscall(SYS_futex, &on, FUTEX_WAKE_PRIVATE, 1, nullptr, nullptr, 0); }
 
 wake_word& wake_word::mine() {
-  thread_local const loan one;
-  return one.word();
+  thread_local const std::unique_ptr<wake_word, void (*)(wake_word*)> loan(borrow(), give_back);
+  return *loan;
 }
 
 }  // namespace hauberk::wsrep::os

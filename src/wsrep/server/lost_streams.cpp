@@ -9,10 +9,7 @@ namespace hauberk::wsrep {
 namespace {
 
 /// The hook outlives the provider, so this is a copy, and is never destroyed.
-std::atomic<const server_exports*>& names_for_hook() {
-  static std::atomic<const server_exports*> names;
-  return names;
-}
+std::atomic<const server_exports*> names_for_hook{nullptr};
 
 std::map<std::uint64_t, position_t>& failed_on_this_thread() {
   thread_local std::map<std::uint64_t, position_t> all;
@@ -25,14 +22,14 @@ lost_streams::lost_streams(const server_exports& names) {
   if (!names.refusal.empty() || names.is_applying == nullptr || names.transaction_id == nullptr ||
       names.transaction_position == nullptr)
     return;
-  if (names_for_hook() == nullptr) names_for_hook() = new server_exports(names);
+  if (names_for_hook == nullptr) names_for_hook = new server_exports(names);
   watch_errors(names, note_error);
 }
 
 void lost_streams::note_error(unsigned code) {
   constexpr unsigned row_not_found = 1032;
   constexpr std::size_t failed_max = 65'536;
-  const server_exports* const names = names_for_hook();
+  const server_exports* const names = names_for_hook;
   const void* const session = names == nullptr ? nullptr : names->own_session();
   // A warning, or an error that the server handles itself, does not become that of the session.
   if (session == nullptr || names->is_applying(session) == 0 || names->error_number(session) != code) return;

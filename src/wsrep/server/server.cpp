@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <cstring>
 #include <stdexcept>
 #include <utility>
 #include <vector>
@@ -61,16 +60,11 @@ configuration read_configuration(const option_exports& names) {
           .command_line = {*names.arguments, *names.arguments + *names.argument_count}};
 }
 
-template <std::size_t Size>
-void copy_text(const std::string& from, std::array<char, Size>& to) {
-  std::memcpy(to.data(), from.data(), std::min(from.size(), Size - 1));
-}
-
 /// A view and its members in one piece of memory.
 class native_view {
  public:
   native_view(const view_image& from, const uuid& own, std::uint32_t protocol)
-      : bytes_(bytes_for(from.members.size())) {
+      : bytes_((sizeof(abi::view) + from.members.size() * sizeof(abi::member)) / unit) {
     auto* head = new (bytes_.data()) abi::view{};
     head->at = from.at.history.is_nil() ? nowhere : to_abi(from.at);
     head->number = from.number == 0 ? abi::no_seqno : static_cast<abi::seqno>(from.number);
@@ -84,8 +78,8 @@ class native_view {
       auto* to =
           new (bytes_.data() + sizeof(abi::view) / unit + i * sizeof(abi::member) / unit) abi::member{};
       to->server = to_abi(one.server);
-      copy_text(one.name, to->name);
-      copy_text(one.incoming, to->incoming);
+      one.name.copy(to->name.data(), to->name.size() - 1);
+      one.incoming.copy(to->incoming.data(), to->incoming.size() - 1);
       if (one.server == own) head->own_index = static_cast<int>(i);
     }
   }
@@ -93,9 +87,6 @@ class native_view {
 
  private:
   static constexpr std::size_t unit = sizeof(std::uint64_t);
-  static std::size_t bytes_for(std::size_t members) {
-    return (sizeof(abi::view) + members * sizeof(abi::member)) / unit;
-  }
   std::vector<std::uint64_t> bytes_;
 };
 

@@ -12,20 +12,9 @@ unsigned without_ddl(ignored_errors setting) {
   return (setting.bits & ~(ignored_errors::needless_drops | ignored_errors::all_ddl)) | set_by_provider;
 }
 
-reported_errors*& reported_on_this_thread() {
-  thread_local reported_errors* one = nullptr;
-  return one;
-}
-
-std::atomic<server_exports::error_hook>& servers_hook() {
-  static std::atomic<server_exports::error_hook> hook;
-  return hook;
-}
-
-std::atomic<void (*)(unsigned)>& after_error() {
-  static std::atomic<void (*)(unsigned)> call;
-  return call;
-}
+thread_local reported_errors* reported_on_this_thread = nullptr;
+std::atomic<server_exports::error_hook> servers_hook{nullptr};
+std::atomic<void (*)(unsigned)> after_error{nullptr};
 
 }  // namespace
 
@@ -48,9 +37,9 @@ ignored_errors ignored_errors::of(const server_exports& names) {
 
 // The hook stays: this library is never unloaded.
 void watch_errors(const server_exports& names, void (*then)(unsigned code)) {
-  if (then != nullptr) after_error() = then;
+  if (then != nullptr) after_error = then;
   if (names.on_error == nullptr || *names.on_error == reported_errors::before_error) return;
-  servers_hook() = *names.on_error;
+  servers_hook = *names.on_error;
   std::atomic_ref(*names.on_error).store(reported_errors::before_error);
 }
 
@@ -59,13 +48,13 @@ reported_errors::reported_errors(const server_exports& names)
   if (names.ignored_errors == nullptr) return;
   stop_ignoring();
   has_skipped_ = names.skips_errors != nullptr && std::atomic_ref(*names.skips_errors).exchange(false);
-  reported_on_this_thread() = this;
+  reported_on_this_thread = this;
   watch_errors(names);
 }
 
 reported_errors::~reported_errors() {
   if (names_.ignored_errors == nullptr) return;
-  reported_on_this_thread() = nullptr;
+  reported_on_this_thread = nullptr;
   if (has_skipped_) std::atomic_ref(*names_.skips_errors).store(true);
   unsigned ours = without_ddl(setting_);
   std::atomic_ref(*names_.ignored_errors).compare_exchange_strong(ours, setting_.bits);
@@ -82,9 +71,9 @@ void reported_errors::stop_ignoring() {
 
 // An operator may have set the variable during a long statement.
 void reported_errors::before_error(unsigned code, const char* text, unsigned long flags) {
-  if (reported_errors* const reported = reported_on_this_thread()) reported->stop_ignoring();
-  servers_hook().load()(code, text, flags);
-  if (const auto then = after_error().load()) then(code);
+  if (reported_errors* const reported = reported_on_this_thread) reported->stop_ignoring();
+  servers_hook.load()(code, text, flags);
+  if (const auto then = after_error.load()) then(code);
 }
 
 bool can_compare_ddl(const server_exports& names) {

@@ -211,7 +211,7 @@ std::optional<std::string> copies::ask_server(const recovered_position& at) {
   });
   for (;;) {
     if (auto answer = request->take(os::now() + 100ms)) return *answer;
-    if (is_stopping_) return std::nullopt;
+    if (is_stopping()) return std::nullopt;
   }
 }
 
@@ -265,7 +265,7 @@ result<recovered_position> copies::take(stream& from, const recovered_position& 
   of_.host.log(log_level::info, what);
   const auto sent = way.tell(*request);
   const auto end = sent ? watch(taken_, way, what, true) : sent.error();
-  if (!end && is_of_mariabackup(*request)) way.dismiss_script(is_stopping_ ? 0s : 2s);
+  if (!end && is_of_mariabackup(*request)) way.dismiss_script(is_stopping() ? 0s : 2s);
   const std::string full_volume =
       of_.folder.is_full() ? ". The volume of this server's data directory is full" : "";
   if (!end) return error(end.error().code, end.error().text + full_volume);
@@ -301,7 +301,7 @@ bool copies::refuses(stream& to) const {
 void copies::give(state_request asked) {
   if (refuses(asked.to)) return;
   const std::lock_guard hold(mutex_);
-  if (is_stopping_) return;
+  if (is_stopping()) return;
   if (asked.has)  // with the words that administrators search Galera's logs for
     of_.host.log(log_level::info,
                  asked.to.peer() + " asks for a copy of the state: it has " + to_string(asked.has->history) +
@@ -326,7 +326,7 @@ void copies::serve(stream& to, position_t at) {
   // may have been the only one with some of that.
   for (const auto until = os::now() + answer_patience;
        of_.applied.wait(at, nullptr, os::now() + 100ms) != gate::end::passed;)
-    if (is_stopping_ || of_.has_failed() || os::now() > until) return;
+    if (is_stopping() || of_.has_failed() || os::now() > until) return;
   if (refuses(to)) return;
   tunnel way(to);
   of_.decide(&server_life::begin_giving);
@@ -350,7 +350,7 @@ void copies::serve(stream& to, position_t at) {
                         : end.error().text);
   }
   // What the script has sent may still be on its way: the joiner ends the stream.
-  while (!way.ended() && !is_stopping_) os::sleep(20ms);
+  while (!way.ended() && !is_stopping()) os::sleep(20ms);
   hear_blame();
 }
 
@@ -362,7 +362,7 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
   for (const auto until = os::now() + request_patience; request.empty();) {
     if (const auto why = way.ended()) return *why;
     request = way.take_text().value_or("");
-    if (is_stopping_) return error(errc::interrupted, "the server stops");
+    if (is_stopping()) return error(errc::interrupted, "the server stops");
     if (os::now() > until) return error(errc::timed_out, "no request came");
     os::sleep(5ms);
   }

@@ -54,6 +54,7 @@ class copies {
   void resume() { is_stopping_ = false; }
 
  private:
+  [[nodiscard]] bool is_stopping() const { return is_stopping_; }
   struct script_end {
     int code = 0;
     std::optional<recovered_position> upto;

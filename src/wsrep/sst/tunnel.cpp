@@ -7,7 +7,7 @@
 
 #include <algorithm>
 #include <array>
-#include <boost/endian/conversion.hpp>
+#include <boost/endian/arithmetic.hpp>
 #include <cerrno>
 #include <charconv>
 #include <utility>
@@ -20,6 +20,7 @@ using namespace std::chrono_literals;
 
 // A frame: the connection's number (0: a text), the length, and so many bytes. Without any, that direction
 // has ended.
+using frame_head = std::array<boost::endian::little_uint32_t, 2>;
 constexpr std::uint32_t text_id = 0;
 /// A text, before the number of a new connection: the joiner's side may speak first. Older versions connect
 /// at the first byte.
@@ -28,13 +29,6 @@ constexpr std::string_view open_word = "open ";
 constexpr auto listen_patience = 30s;
 constexpr std::size_t frame_bytes_max = 256U << 10U;
 constexpr std::size_t connections_max = 256;
-
-void put(std::uint32_t value, std::byte* to) {
-  boost::endian::store_little_u32(reinterpret_cast<unsigned char*>(to), value);
-}
-std::uint32_t take(const std::byte* from) {
-  return boost::endian::load_little_u32(reinterpret_cast<const unsigned char*>(from));
-}
 
 /// All of it, however long nothing moves; an error once the stream has ended.
 result<void> read_all(stream& from, std::span<std::byte> into, const std::atomic<bool>& stop) {
@@ -211,12 +205,10 @@ void tunnel::read_from(std::uint32_t id, int socket) {
 }
 
 result<void> tunnel::send(std::uint32_t id, std::span<const std::byte> bytes) {
-  std::array<std::byte, 8> head{};
-  put(id, head.data());
-  put(static_cast<std::uint32_t>(bytes.size()), head.data() + 4);
+  const frame_head head{id, static_cast<std::uint32_t>(bytes.size())};
   const std::lock_guard in_order(sending_);
   constexpr auto patience = 10min;  // a disk may hang for long
-  if (auto sent = through_.write(head, patience); !sent) return sent;
+  if (auto sent = through_.write(std::as_bytes(std::span(head)), patience); !sent) return sent;
   return bytes.empty() ? result<void>() : through_.write(bytes, patience);
 }
 
@@ -278,11 +270,12 @@ void tunnel::handle_text(std::string text) {
 }
 
 void tunnel::read_frames() {
-  std::array<std::byte, 8> head{};
+  frame_head head{};
   std::vector<std::byte> bytes(frame_bytes_max);
   for (;;) {
-    if (const auto got = read_all(through_, head, is_stopping_); !got) return fail(got.error());
-    const std::uint32_t id = take(head.data()), size = take(head.data() + 4);
+    if (const auto got = read_all(through_, std::as_writable_bytes(std::span(head)), is_stopping_); !got)
+      return fail(got.error());
+    const std::uint32_t id = head[0], size = head[1];
     if (size > bytes.size()) return fail({errc::refused, "the other end sends what is no frame of a copy"});
     const std::span<std::byte> content(bytes.data(), size);
     if (const auto got = read_all(through_, content, is_stopping_); !got) return fail(got.error());

@@ -110,8 +110,8 @@ void grant_to_creator(const node& at, const std::vector<std::string>& grants) {
 
 /// Of a statement that this server has run, or skipped. False: it has failed, and differs or may differ.
 bool follows_verdict(node& at, position_t change, const std::optional<ddl_outcome>& own) {
-  const bool may_have_streams = at.folder.may_have_parts();
-  if (own) at.vote_on_ddl(change, result_vote(*own, may_have_streams && at.ddl.may_have_ended_streams()));
+  const bool has_ended_streams = at.folder.may_have_parts() && at.ddl.may_have_ended_streams();
+  if (own) at.vote_on_ddl(change, result_vote(*own, has_ended_streams));
   const std::optional<ddl_status> end = await_verdict(at, change);
   if (!end) return false;
   if (!own || own->agrees_with(end->verdict)) {
