@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "replica/delivery/delivery.hpp"
@@ -65,8 +66,10 @@
 
 namespace hauberk::replica {
 
-/// See `replica`, whose calls these are.
+/// See `replica`, whose calls these are. A call that concerns only one part goes straight to that one.
 class core {
+  friend class replica;
+
  public:
   core(const settings& how, identity who, std::uint64_t seed, base::logger log);
 
@@ -86,8 +89,6 @@ class core {
     if (my_.is_follower()) batching_.note_active();
     read_lease_.note_fences(count);
   }
-  void renew_fence_lease() { fences_.renew_lease(); }
-  void ask(std::uint64_t id, change what) { requests_.ask(id, std::move(what)); }
 
   void handle_link_up(uuid process, std::string name, std::uint8_t segment);
   void handle_link_down(uuid process);
@@ -98,23 +99,11 @@ class core {
     recorder_.handle_recorded(number);
     followers_.send_due_starts();
   }
-  void set_first_policy(std::string text) { my_.identity.policy.text = std::move(text); }
-  void await_keepers(std::vector<std::string> names) { keeper_changes_.await(std::move(names)); }
-  void handle_unlinked_group(time_point until) { claims_.note_unlinked_group(until); }
-  void handle_policy_proof(std::uint64_t prepared_in, proof state, std::string text) {
-    rollout_.note_own(prepared_in, state, std::move(text));
-  }
-  [[nodiscard]] bool handle_past(const past& what) { return catch_up_.take(what); }
-  [[nodiscard]] bool has_room_for_past() const { return !catch_up_.is_under_way() || catch_up_.has_room(); }
   void handle_past_end(const uuid& history);
   void handle_file(file_state state, std::uint64_t answers) {
     if (storing_.handle_file(std::move(state), answers)) end_calm();
     if (!is_calm() && !my_.is_gone() && !my_.is_idle()) judge_primacy();
   }
-  void handle_first_unsaved(position_t position) { storing_.note_first_unsaved(position); }
-  void handle_spooled(std::uint64_t bytes) { flow_.note_spooled(bytes); }
-  void handle_progress(const application_progress& now) { lag_.note(now); }
-  [[nodiscard]] std::optional<payload_limit> tightest_limit() const { return flow_.tightest_limit(); }
   /// Every input begins with one of these two.
   void advance(time_point now) {
     end_calm();
@@ -122,35 +111,11 @@ class core {
   }
   void advance_for_commit(time_point now);
   [[nodiscard]] bool is_calm() const;
-  [[nodiscard]] position_t held_upto() const { return my_.progress.held(); }
 
   void flush();
-  std::optional<effect> next_effect() { return out_.next_effect(); }
-  std::optional<event> next_event() { return delivery_.next(); }
-  void next_messages(std::size_t count_max, std::uint64_t bytes_max, message_run& into) {
-    delivery_.next_messages(count_max, bytes_max, into);
-  }
-  std::optional<event> next_answer() { return out_.next_answer(); }
   [[nodiscard]] time_point next_deadline() const;
-  [[nodiscard]] std::optional<past> next_past(position_t after, std::optional<position_t> upto) {
-    return history_feed_.next(after, upto);
-  }
-  [[nodiscard]] file_comparison compare(const file_state& file) const { return history_feed_.compare(file); }
-
-  [[nodiscard]] view_ptr view_for_file() const { return storing_.view_for_file(); }
-  [[nodiscard]] position_t safe_without_arbitrators() const { return storing_.safe_without_arbitrators(); }
-  [[nodiscard]] std::vector<keeper_status> keeper_statuses() const { return storing_.statuses(); }
   [[nodiscard]] status current() const;
   [[nodiscard]] std::vector<member_status> member_statuses() const;
-  [[nodiscard]] std::string standing_warning() const { return out_.standing_warning(); }
-  [[nodiscard]] const std::optional<farewell_event>& end() const { return end_; }
-  [[nodiscard]] fence_lease lease_on_fences() const { return fences_.lease(); }
-  [[nodiscard]] view_ptr current_view() const { return my_.views.committed; }
-  [[nodiscard]] view_ptr newest_view() const { return my_.views.newest; }
-  [[nodiscard]] uuid history_of(const uuid& process) const {
-    const peer* p = my_.find_peer(process);
-    return p != nullptr && p->is_up ? p->history : uuid{};
-  }
   void check() const;
   void check_calm();
 

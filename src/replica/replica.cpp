@@ -43,7 +43,7 @@ void replica::fence(time_point now, std::uint64_t id) {
 }
 void replica::renew_fence_lease(time_point now) {
   core_->advance(now);
-  core_->renew_fence_lease();
+  core_->fences_.renew_lease();
 }
 void replica::note_leased_fences(std::uint64_t count) { core_->note_leased_fences(count); }
 void replica::tune(time_point now, const settings& how) {
@@ -52,7 +52,7 @@ void replica::tune(time_point now, const settings& how) {
 }
 void replica::ask(time_point now, std::uint64_t id, change what) {
   core_->advance(now);
-  core_->ask(id, std::move(what));
+  core_->requests_.ask(id, std::move(what));
 }
 void replica::handle_link_up(time_point now, uuid process, std::string name, std::uint8_t segment) {
   core_->advance(now);
@@ -80,19 +80,21 @@ void replica::handle_recorded(time_point now, std::uint64_t number) {
 }
 void replica::handle_policy_proof(time_point now, std::uint64_t prepared_in, proof state, std::string text) {
   core_->advance(now);
-  core_->handle_policy_proof(prepared_in, state, std::move(text));
+  core_->rollout_.note_own(prepared_in, state, std::move(text));
 }
-void replica::set_first_policy(std::string text) { core_->set_first_policy(std::move(text)); }
-void replica::await_keepers(std::vector<std::string> names) { core_->await_keepers(std::move(names)); }
+void replica::set_first_policy(std::string text) { core_->my_.identity.policy.text = std::move(text); }
+void replica::await_keepers(std::vector<std::string> names) {
+  core_->keeper_changes_.await(std::move(names));
+}
 void replica::handle_unlinked_group(time_point now, time_point until) {
   core_->advance(now);
-  core_->handle_unlinked_group(until);
+  core_->claims_.note_unlinked_group(until);
 }
 bool replica::handle_past(time_point now, const past& what) {
   core_->advance(now);
-  return core_->handle_past(what);
+  return core_->catch_up_.take(what);
 }
-bool replica::has_room_for_past() const { return core_->has_room_for_past(); }
+bool replica::has_room_for_past() const { return core_->catch_up_.has_room(); }
 void replica::handle_past_end(time_point now, const uuid& history) {
   core_->advance(now);
   core_->handle_past_end(history);
@@ -101,44 +103,47 @@ void replica::handle_file(time_point now, file_state state, std::uint64_t answer
   core_->advance_for_commit(now);
   core_->handle_file(std::move(state), answers);
 }
-void replica::handle_first_unsaved(position_t position) { core_->handle_first_unsaved(position); }
-position_t replica::safe_without_arbitrators() const { return core_->safe_without_arbitrators(); }
-view_ptr replica::view_for_file() const { return core_->view_for_file(); }
-std::vector<keeper_status> replica::keeper_statuses() const { return core_->keeper_statuses(); }
-void replica::handle_spooled(std::uint64_t bytes) { core_->handle_spooled(bytes); }
-void replica::handle_progress(const application_progress& now) { core_->handle_progress(now); }
-std::optional<payload_limit> replica::tightest_limit() const { return core_->tightest_limit(); }
+void replica::handle_first_unsaved(position_t position) { core_->storing_.note_first_unsaved(position); }
+position_t replica::safe_without_arbitrators() const { return core_->storing_.safe_without_arbitrators(); }
+view_ptr replica::view_for_file() const { return core_->storing_.view_for_file(); }
+std::vector<keeper_status> replica::keeper_statuses() const { return core_->storing_.statuses(); }
+void replica::handle_spooled(std::uint64_t bytes) { core_->flow_.note_spooled(bytes); }
+void replica::handle_progress(const application_progress& now) { core_->lag_.note(now); }
+std::optional<payload_limit> replica::tightest_limit() const { return core_->flow_.tightest_limit(); }
 std::optional<past> replica::next_past(position_t after, std::optional<position_t> upto) {
-  return core_->next_past(after, upto);
+  return core_->history_feed_.next(after, upto);
 }
-file_comparison replica::compare(const file_state& file) const { return core_->compare(file); }
+file_comparison replica::compare(const file_state& file) const { return core_->history_feed_.compare(file); }
 void replica::handle_time(time_point now) { core_->advance_for_commit(now); }
 void replica::flush(time_point now) {
   core_->advance_for_commit(now);
   core_->flush();
 }
-std::optional<effect> replica::next_effect() { return core_->next_effect(); }
+std::optional<effect> replica::next_effect() { return core_->out_.next_effect(); }
 std::optional<event> replica::next_event(time_point now) {
   core_->advance_for_commit(now);
-  return core_->next_event();
+  return core_->delivery_.next();
 }
 void replica::next_messages(time_point now, std::size_t count_max, std::uint64_t bytes_max,
                             message_run& into) {
   core_->advance_for_commit(now);
-  core_->next_messages(count_max, bytes_max, into);
+  core_->delivery_.next_messages(count_max, bytes_max, into);
 }
-std::optional<event> replica::next_answer() { return core_->next_answer(); }
+std::optional<event> replica::next_answer() { return core_->out_.next_answer(); }
 time_point replica::next_deadline() const { return core_->next_deadline(); }
 bool replica::is_calm() const { return core_->is_calm(); }
-position_t replica::held_upto() const { return core_->held_upto(); }
+position_t replica::held_upto() const { return core_->my_.progress.held(); }
 status replica::current() const { return core_->current(); }
 std::vector<member_status> replica::member_statuses() const { return core_->member_statuses(); }
-std::string replica::standing_warning() const { return core_->standing_warning(); }
-const std::optional<farewell_event>& replica::end() const { return core_->end(); }
-fence_lease replica::lease_on_fences() const { return core_->lease_on_fences(); }
-view_ptr replica::current_view() const { return core_->current_view(); }
-view_ptr replica::newest_view() const { return core_->newest_view(); }
-uuid replica::history_of(const uuid& process) const { return core_->history_of(process); }
+std::string replica::standing_warning() const { return core_->out_.standing_warning(); }
+const std::optional<farewell_event>& replica::end() const { return core_->end_; }
+fence_lease replica::lease_on_fences() const { return core_->fences_.lease(); }
+view_ptr replica::current_view() const { return core_->my_.views.committed; }
+view_ptr replica::newest_view() const { return core_->my_.views.newest; }
+uuid replica::history_of(const uuid& process) const {
+  const peer* p = core_->my_.find_peer(process);
+  return p != nullptr && p->is_up ? p->history : uuid{};
+}
 void replica::check() const { core_->check(); }
 void replica::check_calm() { core_->check_calm(); }
 

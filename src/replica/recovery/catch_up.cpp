@@ -37,7 +37,7 @@ void catch_up::begin(std::string text, const uuid& leader) {
 
 bool catch_up::has_room() const {
   const std::uint64_t backlog = my_.progress.backlog_bytes(), of_views = my_.log.memory() - my_.log.bytes();
-  return backlog == 0 || backlog + of_views < my_.settings.window_bytes / 2;
+  return !is_under_way_ || backlog == 0 || backlog + of_views < my_.settings.window_bytes / 2;
 }
 
 bool catch_up::take(const past& what) {

@@ -34,7 +34,7 @@ class catch_up {
 
   [[nodiscard]] bool is_under_way() const { return is_under_way_; }
   [[nodiscard]] bool is_here() const { return is_under_way_ && text_.empty(); }
-  /// The application takes what comes; false = it is behind.
+  /// The application takes what comes, or nothing is wanted any more; false = it is behind.
   [[nodiscard]] bool has_room() const;
   /// The next of them, from somebody whose view continues what is here; what is here already is passed over.
   /// False: they do not go on from there.
