@@ -157,9 +157,7 @@ void core::handle_link_down(uuid process) {
   claims_.note_link_down(*p);
   reforming_.note_link_down(*p);
   // Nothing is stored about processes that are no members, since there may be any number of them.
-  const bool is_kept = (my_.views.newest && my_.views.newest->find_process(process) != nullptr) ||
-                       (my_.views.committed && my_.views.committed->find_process(process) != nullptr);
-  if (!is_kept) {
+  if (my_.find_member(process) == nullptr) {
     commits_.forget({process, p->seat});
     my_.peers.erase(*p);
   }
@@ -257,13 +255,12 @@ std::vector<member_status> core::member_statuses() const {
           {m.seat, my_.progress.held(), false, flow_.is_behind(), flow_.backlog(), {}, lag_.own()});
       continue;
     }
-    const auto said = my_.history.holdings.find(m.seat);
-    const auto peer = my_.peers.find(m.seat.process);
-    made.push_back({m.seat, said == my_.history.holdings.end() ? 0 : my_.surely_held(said->second),
-                    my_.is_suspected(m.seat), flow_.is_behind(m.seat),
-                    peer == my_.peers.end() ? 0 : flow_.backlog(peer->second),
-                    peer == my_.peers.end() ? uuid{} : forwarding_.forwarder_of(peer->second),
-                    peer == my_.peers.end() ? member_delays() : lag_.of(peer->second)});
+    const holding* said = my_.find_holding(m.seat);
+    const peer* p = my_.find_peer(m.seat.process);
+    made.push_back({m.seat, said == nullptr ? 0 : my_.surely_held(*said), my_.is_suspected(m.seat),
+                    flow_.is_behind(m.seat), p == nullptr ? 0 : flow_.backlog(*p),
+                    p == nullptr ? uuid{} : forwarding_.forwarder_of(*p),
+                    p == nullptr ? member_delays() : lag_.of(*p)});
   }
   return made;
 }
@@ -319,8 +316,8 @@ void core::repeat_to(const peer& p) {
   spread_.send_resume(p, asks::nothing);
   if (my_.matched() != 0) out_.send_to(p.process, commits_.holding_now());
   if (!my_.is_leader()) return;
-  const auto h = my_.history.holdings.find({p.process, p.seat});
-  if (h == my_.history.holdings.end() || h->second.epoch != my_.epoch()) followers_.send_epoch_start(p);
+  const holding* h = my_.find_holding({p.process, p.seat});
+  if (h == nullptr || h->epoch != my_.epoch()) followers_.send_epoch_start(p);
 }
 
 }  // namespace hauberk::replica

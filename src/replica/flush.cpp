@@ -134,8 +134,8 @@ void core::consider_time() {
   judge_primacy();
   carry_out(joining_.handle_time());
   for (const auto& [seat, asked] : election_.take_late_requests()) {
-    const peer* p = my_.find_peer(seat.process);
-    if (p != nullptr && p->seat == seat.number && my_.is_reachable(*p)) take(*p, asked);
+    const peer* p = my_.find_seated(seat);
+    if (p != nullptr && my_.is_reachable(*p)) take(*p, asked);
   }
   if (election_.yields_for_disk()) step_down("its disk is slow, and others wait for its state file");
   carry_out(election_.consider());

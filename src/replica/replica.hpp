@@ -25,7 +25,6 @@
 #include "replica/identity.hpp"
 #include "replica/messages.hpp"
 #include "replica/past.hpp"
-#include "replica/recovery/advice.hpp"
 #include "replica/view.hpp"
 
 namespace hauberk::replica {

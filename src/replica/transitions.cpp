@@ -209,9 +209,7 @@ void core::put_in_force(position_t at) {
 void core::forget_member(const seat_id& seat) {
   leaving_.forget(seat);
   commits_.forget(seat);
-  if (seat.process == my_.identity.process || my_.views.committed->find_process(seat.process) != nullptr ||
-      my_.views.newest->find_process(seat.process) != nullptr)
-    return;
+  if (seat.process == my_.identity.process || my_.find_member(seat.process) != nullptr) return;
   const peer* p = my_.find_peer(seat.process);
   const bool is_up = p != nullptr && p->is_up;
   if (is_up && my_.is_joiner()) return;  // it may be in a view that this one has yet to get
@@ -412,7 +410,7 @@ void core::begin_history(const beginning& how, std::uint64_t numbers_skipped) {
   // Members that left earlier lack only views: no-ops in their place let them join without a copy.
   constexpr position_t empty_entries_max = 65536;
   const position_t end = how.from.position, views = end - std::min(how.last_message.value_or(end), end);
-  log_.restart_with_noops(end, std::min(views, empty_entries_max), epoch);
+  log_.restart(end, std::min(views, empty_entries_max), epoch);
   view first = founding_.by_bootstrap(how.history, how.from);
   first.number += numbers_skipped;
   found(std::move(first), epoch);

@@ -5,13 +5,10 @@
 #include <utility>
 
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 namespace {
-
-bool is_in(const std::vector<seat_id>& set, const seat_id& seat) {
-  return std::find(set.begin(), set.end(), seat) != set.end();
-}
 
 /// The one that made the entry at `at`; null if that is not known.
 const launch* launch_of(const std::vector<launch>& all, position_t at) {
@@ -36,34 +33,20 @@ std::optional<position_t> parting(const std::vector<launch>& a, const std::vecto
   }
 }
 
-const member* view::find(const seat_id& seat) const {
-  const auto at =
-      std::find_if(members.begin(), members.end(), [&](const member& m) { return m.seat == seat; });
-  return at == members.end() ? nullptr : &*at;
-}
+const member* view::find(const seat_id& seat) const { return find_by(members, seat, &member::seat); }
 
 const member* view::find_process(const uuid& process) const {
-  const auto at = std::find_if(members.begin(), members.end(),
-                               [&](const member& m) { return m.seat.process == process; });
-  return at == members.end() ? nullptr : &*at;
+  return find_where(members, [&](const member& m) { return m.seat.process == process; });
 }
 
-const member* view::find_name(const std::string& name) const {
-  const auto at =
-      std::find_if(members.begin(), members.end(), [&](const member& m) { return m.name == name; });
-  return at == members.end() ? nullptr : &*at;
-}
+const member* view::find_name(const std::string& name) const { return find_by(members, name, &member::name); }
 
 const removal* view::find_removal(const seat_id& seat) const {
-  const auto at =
-      std::find_if(removed.rbegin(), removed.rend(), [&](const removal& r) { return r.seat == seat; });
+  const auto at = std::ranges::find(removed.rbegin(), removed.rend(), seat, &removal::seat);
   return at == removed.rend() ? nullptr : &*at;
 }
 
-const ban* view::find_ban(const std::string& name) const {
-  const auto at = std::find_if(bans.begin(), bans.end(), [&](const ban& b) { return b.name == name; });
-  return at == bans.end() ? nullptr : &*at;
-}
+const ban* view::find_ban(const std::string& name) const { return find_by(bans, name, &ban::name); }
 
 std::uint32_t view::common_protocol() const {
   protocols all{0, ~std::uint32_t{0}};
@@ -89,8 +72,7 @@ bool view::continues(const recovered_position& point) const {
 
 bool view::goes_on_from(const uuid& older) const {
   if (older.is_nil() || older == history || older == root) return true;
-  return std::any_of(forks.begin(), forks.end(),
-                     [&](const recovered_position& fork) { return fork.history == older; });
+  return contains(forks, older, &recovered_position::history);
 }
 
 // A view names only its last histories. The forgotten ones have ended before those.
@@ -364,9 +346,7 @@ bool record::is_launched_from(const record& other) const {
   return line.launches.front().behind > other.line.launches.front().behind;
 }
 
-bool record::has(const seat_id& seat) const {
-  return std::find(seats.begin(), seats.end(), seat) != seats.end();
-}
+bool record::has(const seat_id& seat) const { return contains(seats, seat); }
 
 group_policy record::policy() const {
   group_policy made;
@@ -391,22 +371,18 @@ bool record::operator==(const record& other) const {
          rivals == other.rivals;
 }
 
-bool view::has_weighted_data() const {
-  return std::any_of(members.begin(), members.end(), [](const member& m) { return m.is_weighted_data(); });
-}
+bool view::has_weighted_data() const { return std::ranges::any_of(members, &member::is_weighted_data); }
 
 tally::tally(const view& of, const std::vector<seat_id>& dead) : dead_(dead) {
   for (const member& m : of.members) {
-    total_ += weight_of(m);
-    if (is_in(dead, m.seat)) proven_ += weight_of(m);
+    total_ += m.weight;
+    if (contains(dead, m.seat)) proven_ += m.weight;
   }
 }
 
-std::uint32_t tally::weight_of(const member& m) { return m.weight; }
-
 void tally::count(const member& m) {
-  present_ += weight_of(m);
-  if (is_in(dead_, m.seat)) proven_ -= weight_of(m);
+  present_ += m.weight;
+  if (contains(dead_, m.seat)) proven_ -= m.weight;
 }
 
 bool tally::is_quorum() const {
@@ -417,7 +393,7 @@ bool tally::is_quorum() const {
 bool is_quorum(const view& of, const std::vector<seat_id>& who, const std::vector<seat_id>& dead) {
   tally weights(of, dead);
   for (const member& m : of.members) {
-    if (is_in(who, m.seat)) weights.count(m);
+    if (contains(who, m.seat)) weights.count(m);
   }
   return weights.is_quorum();
 }

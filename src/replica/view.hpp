@@ -2,13 +2,17 @@
 // the log, so every member agrees on them like on any message.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/ids.hpp"
+#include "base/limits.hpp"
 #include "replica/keepers.hpp"
 
 namespace hauberk::replica {
@@ -304,8 +308,6 @@ class tally {
   [[nodiscard]] bool is_quorum() const;
 
  private:
-  [[nodiscard]] static std::uint32_t weight_of(const member& m);
-
   const std::vector<seat_id>& dead_;
   std::uint32_t total_ = 0, present_ = 0;
   std::uint32_t proven_ = 0;  ///< of those in `dead` who were not counted
@@ -315,5 +317,24 @@ class tally {
 /// weighted member is in `dead` (proven: PROTOCOL 7).
 [[nodiscard]] bool is_quorum(const view& of, const std::vector<seat_id>& who,
                              const std::vector<seat_id>& dead);
+
+/// The highest value that a quorum of `in` has reached, if each member has reached `of(member)`.
+template <typename Of>
+[[nodiscard]] auto reached_by_quorum(const view& in, const std::vector<seat_id>& dead, const Of& of) {
+  using value = decltype(of(in.members.front()));
+  std::array<std::pair<value, const member*>, base::limits::members_max> reached;
+  std::size_t count = 0;
+  for (const member& m : in.members) {
+    if (m.weight != 0) reached[count++] = {of(m), &m};
+  }
+  std::sort(reached.begin(), reached.begin() + count,
+            [](const auto& a, const auto& b) { return a.first > b.first; });
+  tally weights(in, dead);
+  for (std::size_t i = 0; i < count; ++i) {
+    weights.count(*reached[i].second);
+    if (weights.is_quorum()) return reached[i].first;
+  }
+  return value{};
+}
 
 }  // namespace hauberk::replica

@@ -59,21 +59,17 @@ bool delivery::has_entry() const {
 event delivery::deliver(position_t at) {
   const entry& e = my_.log.at(at);
   log_.deliver_upto(at, my_.log.bytes_at(at));
-  if (e.what == kind::message && my_.identity.arbitrator) return filler_event{at};
-  if (e.what == kind::message) return message_event{at, my_.senders[e.sender].seat, ticket_of(e), e.payload};
-  if (e.what == kind::view) {
-    const view_ptr v = my_.log.view_at(at);
-    if (v->find(my_.self) != nullptr) {
-      // The first view is always delivered as one, to show the members, even if it also takes a step of the
-      // policy.
-      if (v->policy.step != policy_step::none && my_.primary.told_view) return policy_event{v, e.epoch, at};
-      primacy_.note_told(v, at);
-      tickets_.end_former_stays();
-      return view_event{v, e.epoch, at, true, false};
-    }
-    return filler_event{at, v};
-  }
-  return filler_event{at};
+  if (e.what == kind::message && !my_.identity.arbitrator)
+    return message_event{at, my_.senders[e.sender].seat, ticket_of(e), e.payload};
+  if (e.what != kind::view) return filler_event{at};
+  const view_ptr v = my_.log.view_at(at);
+  if (v->find(my_.self) == nullptr) return filler_event{at, v};
+  // The first view is always delivered as one, to show the members, even if it also takes a step of the
+  // policy.
+  if (v->policy.step != policy_step::none && my_.primary.told_view) return policy_event{v, e.epoch, at};
+  primacy_.note_told(v, at);
+  tickets_.end_former_stays();
+  return view_event{v, e.epoch, at, true, false};
 }
 
 }  // namespace hauberk::replica

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "replica/lookup.hpp"
+
 namespace hauberk::replica {
 
 // A member is behind from above the limit until it is below half of it, for a quarter of a beat at least. So
@@ -56,17 +58,16 @@ void flow::note_committed(const view& v) {
 
 bool flow::is_behind(const seat_id& seat) const {
   if (seat == my_.self) return is_behind_;
-  const auto at = my_.peers.find(seat.process);
-  return at != my_.peers.end() && at->second.seat == seat.number && others_[at->second].is_behind &&
-         !my_.is_suspected(seat);
+  const peer* p = my_.find_seated(seat);
+  return p != nullptr && others_[*p].is_behind && !my_.is_suspected(seat);
 }
 
 // It has kept up for a while. So a demoted member does not come and go with every burst.
 bool flow::keeps_up(const seat_id& seat) const {
   if (is_behind(seat)) return false;
-  const auto at = my_.peers.find(seat.process);
-  if (at == my_.peers.end() || changed_at(at->second) == time_point{}) return true;
-  return my_.now >= changed_at(at->second) + my_.settings.suspect_timeout;
+  const peer* p = my_.find_peer(seat.process);
+  if (p == nullptr || changed_at(*p) == time_point{}) return true;
+  return my_.now >= changed_at(*p) + my_.settings.suspect_timeout;
 }
 
 // With the policy `demote`: only a minority of the members that could vote goes without weight, so the group
@@ -108,19 +109,13 @@ bool flow::applies_first(const member& m, const peer& p) {
   return its.is_gaining;
 }
 
-// The member for whose application all wait; null if there is none.
 const member* flow::awaited_application() const {
-  const auto is_late = [&](const auto& one) {
-    return others_[one.second].is_behind;
-  };  // nearly always nobody is
-  if (!my_.views.newest || (!is_behind_ && std::none_of(my_.peers.begin(), my_.peers.end(), is_late)))
-    return nullptr;
-  for (const member& m : my_.views.newest->members) {
-    if (m.weight == 0 || !is_behind(m.seat)) continue;
-    if (is_demoted_for_backlog(*my_.views.newest, m)) continue;
-    return &m;
-  }
-  return nullptr;
+  // Nearly always nobody is.
+  const auto is_late = [&](const auto& one) { return others_[one.second].is_behind; };
+  if (!my_.views.newest || (!is_behind_ && std::ranges::none_of(my_.peers, is_late))) return nullptr;
+  return find_where(my_.views.newest->members, [&](const member& m) {
+    return m.weight > 0 && is_behind(m.seat) && !is_demoted_for_backlog(*my_.views.newest, m);
+  });
 }
 
 std::optional<payload_limit> flow::tightest_limit() const {

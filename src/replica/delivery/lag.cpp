@@ -78,9 +78,9 @@ void lag::handle(const peer& from, const beat& m) {
 }
 
 const peer* lag::standby(const member& m) const {
-  const auto at = my_.peers.find(m.seat.process);
-  if (m.arbitrator || m.seat == my_.self || at == my_.peers.end() || my_.is_suspected(m.seat)) return nullptr;
-  return of(at->second).takes_no_clients ? nullptr : &at->second;
+  const peer* p = my_.find_peer(m.seat.process);
+  if (m.arbitrator || m.seat == my_.self || p == nullptr || my_.is_suspected(m.seat)) return nullptr;
+  return of(*p).takes_no_clients ? nullptr : p;
 }
 
 // It takes two, so that one slow member never delays the others.

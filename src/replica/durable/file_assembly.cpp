@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/format.hpp"
+#include "replica/lookup.hpp"
 #include "replica/recovery/advice.hpp"
 
 namespace hauberk::replica {
@@ -95,9 +96,8 @@ bool file_assembly::has_weight(const one& who, const view& in) const {
 }
 
 const file_assembly::one* file_assembly::find(const keeper& wanted) const {
-  const auto at = std::ranges::find_if(
-      all_, [&](const one& c) { return c.name == wanted.name && c.said->file.id == wanted.id; });
-  return at == all_.end() ? nullptr : &*at;
+  return find_where(all_,
+                    [&](const one& c) { return c.name == wanted.name && c.said->file.id == wanted.id; });
 }
 
 const keeper_set& file_assembly::keepers() const {
@@ -276,7 +276,7 @@ std::vector<keeper> file_assembly::later_keepers() const {
 std::vector<std::string> file_assembly::absent() const {
   std::vector<std::string> names;
   for (const keeper& wanted : later_keepers())
-    if (std::ranges::count(all_, wanted.name, &one::name) + std::ranges::count(names, wanted.name) == 0)
+    if (!contains(all_, wanted.name, &one::name) && !contains(names, wanted.name))
       names.push_back(wanted.name);
   return names;
 }
@@ -318,13 +318,12 @@ std::string file_assembly::missing() const {
         away.back() += fmt::format(
             " (it runs, but its history file is damaged, and no file in reach has its positions up to {})",
             c->said->file.lost.second);
-      else if (const auto other = std::ranges::find_if(all_, has_its_file);
-               c == nullptr && other != all_.end())
+      else if (const one* other = find_where(all_, has_its_file); c == nullptr && other != nullptr)
         away.back() += fmt::format(
             " (its history file is at {}: if that node was only renamed, start it once more under its old "
             "name)",
             other->name);
-      else if (std::ranges::find(all_, wanted.name, &one::name) != all_.end())
+      else if (contains(all_, wanted.name, &one::name))
         away.back() +=
             " (it runs, but its history file is missing or unusable. If its disk is full or has failed, "
             "repair the disk. If the file is lost, treat that node as gone for good)";
@@ -432,10 +431,9 @@ const file_assembly::one* file_assembly::lender_for(const claim& said) const {
   const auto leads_on = [&](const file_state& file) { return file.first <= has.position + 1; };
   if (has.history.is_nil() || (said.file.can_claim() && leads_on(said.file))) return nullptr;
   const recovered_position& end = file_to_found_from(said.file).end;
-  const auto found = std::ranges::find_if(all_, [&](const one& c) {
+  return find_where(all_, [&](const one& c) {
     return c.said->file.can_claim() && c.said->file.end == end && leads_on(c.said->file);
   });
-  return found == all_.end() ? nullptr : &*found;
 }
 
 const file_state& file_assembly::file_to_found_from(const file_state& own) const {

@@ -53,11 +53,9 @@ std::vector<assembly::one> rivals_of(const record& mine, std::vector<assembly::o
 
 std::string words_for_rivals(const std::vector<assembly::one>& theirs,
                              const std::vector<assembly::one>& all) {
-  std::vector<std::string_view> names(theirs.size());
-  std::ranges::transform(theirs, names.begin(), &assembly::one::name);
   return "waits, since the group could continue from two versions of the data: a folder was restored or has "
          "lost files, or two nodes were forced. One version is at " +
-         base::join(names, ", ") + compare_lines(theirs, all) +
+         base::join(theirs, ", ", &assembly::one::name) + compare_lines(theirs, all) +
          ". Stop the nodes of the wrong version, and start them again once the group runs: they give up "
          "their data, or their error names the option for that. If the remaining nodes wait for the stopped "
          "ones, treat those as gone for good";
@@ -151,11 +149,8 @@ bool refounding::waits_for_former_member(const file_assembly& those) {
   };
   const std::vector<std::string> names = claims_.mine().known.departed();
   if (names.empty() || std::ranges::any_of(those.all(), is_former_member)) return false;
-  const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
-  out_.say_often(
-      fmt::format("this node was the last to stop, and waits for one of {}. To begin without them, {}. If "
-                  "its files are a backup, that loses the newer commits of the other nodes",
-                  base::join(names, ", "), words_for(way, my_.identity.log_reader)));
+  out_.say_often("this node was the last to stop, and waits for one of " + base::join(names, ", ") +
+                 way_without_others(my_));
   return true;
 }
 

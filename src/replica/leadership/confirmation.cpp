@@ -26,8 +26,8 @@ bool confirmation::is_enough(const storing::peer_choice& echoes) const {
 // A view that this member lacks may have moved the weights. It is not committed while a quorum lacks it, too.
 bool confirmation::has_quorum(const view& of, const storing::peer_choice& echoes) const {
   const auto confirms = [&](const seat_id& seat) {
-    const peer* p = my_.find_peer(seat.process);
-    if (p == nullptr || p->seat != seat.number || !echoes(*p)) return false;
+    const peer* p = my_.find_seated(seat);
+    if (p == nullptr || !echoes(*p)) return false;
     const bool is_in_my_epoch = p->echo_epoch == my_.epoch();
     const bool has_later_view = p->echo_view_number > my_.views.newest->number;
     return is_in_my_epoch && !has_later_view;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 
@@ -57,16 +58,14 @@ next_step election::handle(const peer& from, const vote& m) {
                             : my_.is_candidate() && m.epoch == my_.epoch();
   if (!counts) return {};
   std::vector<seat_id>& votes = m.pre ? asking_.votes : ballot_.votes;
-  if (std::find(votes.begin(), votes.end(), seat) == votes.end()) votes.push_back(seat);
+  if (!contains(votes, seat)) votes.push_back(seat);
   if (m.pre) return count_pre_votes();
   return has_won() ? step::win{} : next_step{};
 }
 
 next_step election::handle(const peer& from, const handover& m) const {
   if (my_.is_leaving) return {};  // two that leave would hand over to each other for ever
-  if (!my_.is_follower() || from.process != my_.leader() || m.epoch != my_.epoch() ||
-      my_.matched() != my_.epoch())
-    return {};
+  if (!my_.follows(from.process) || m.epoch != my_.epoch()) return {};
   if (my_.progress.held() < m.log_end || !may_stand()) return {};
   if (my_.log.end() > m.log_end) return {};  // the leader has gone on, and may have its lease again
   if (!my_.views.newest || my_.views.newest->number != m.view_number) return {};
@@ -80,8 +79,8 @@ next_step election::consider() {
     return {};
   }
   if (stands_at_ == base::never) {
-    const auto p = my_.peers.find(my_.leader());
-    const bool is_dead = p != my_.peers.end() && p->second.is_refused;
+    const peer* p = my_.find_peer(my_.leader());
+    const bool is_dead = p != nullptr && p->is_refused;
     schedule(is_dead ? my_.settings.keepalive_period / 4 : my_.settings.suspect_timeout / 5);
   }
   if (my_.now < stands_at_) return {};
@@ -95,7 +94,8 @@ next_step election::consider() {
 bool election::yields_for_disk() {
   if (!my_.is_leader()) return false;
   if (!recorder_.is_writing() && recorder_.took() < my_.settings.suspect_timeout) yields_ = 0;
-  if (my_.vouched() == my_.log.end() || !recorder_.is_slow(disk_patience())) return false;
+  const duration patience = my_.settings.suspect_timeout * (1U << std::min(yields_, 6U));
+  if (my_.vouched() == my_.log.end() || !recorder_.is_slow(patience)) return false;
   const auto may_lead = [&](const member& m) {
     return m.seat != my_.self && m.weight > 0 && !m.catching_up && !my_.is_suspected(m.seat) &&
            (my_.identity.arbitrator || !m.arbitrator);
@@ -103,10 +103,6 @@ bool election::yields_for_disk() {
   if (!my_.views.committed || std::ranges::none_of(my_.views.committed->members, may_lead)) return false;
   ++yields_;
   return true;
-}
-
-duration election::disk_patience() const {
-  return my_.settings.suspect_timeout * (1U << std::min(yields_, 6U));
 }
 
 void election::schedule(duration within) {
@@ -154,13 +150,11 @@ void election::note_link_up(const peer& with) {
 }
 
 vote_request election::request(bool pre) const {
-  vote_request ask;
-  ask.epoch = pre ? asking_.epoch : my_.epoch();
-  ask.pre = pre;
-  ask.handover = !pre && ballot_.is_handover;
-  ask.last_epoch = my_.log.epoch_at(my_.progress.held());
-  ask.last_position = my_.progress.held();
-  return ask;
+  return {.epoch = pre ? asking_.epoch : my_.epoch(),
+          .pre = pre,
+          .handover = !pre && ballot_.is_handover,
+          .last_epoch = my_.log.epoch_at(my_.progress.held()),
+          .last_position = my_.progress.held()};
 }
 
 // A candidate may ask for the next epoch while votes for this one are still on their way. The two are never

@@ -55,7 +55,6 @@ class election {
   [[nodiscard]] time_point next_deadline() const;
 
  private:
-  [[nodiscard]] duration disk_patience() const;
   [[nodiscard]] bool is_complete(const vote_request& m) const;
   [[nodiscard]] next_step ask_for_pre_votes();
   [[nodiscard]] vote_request request(bool pre) const;

@@ -55,10 +55,8 @@ void fences::ask_again() {
 
 void fences::ask_leader() {
   if (my_.now < due_) return;
-  const bool is_led = !my_.leader().is_nil() && my_.find_peer(my_.leader()) != nullptr &&
-                      my_.is_reachable(*my_.find_peer(my_.leader()));
   const bool is_leased = my_.now < read_lease_.until();
-  if (!my_.is_leader() && !is_led && !is_leased) return;
+  if (!my_.is_leader() && !my_.is_leader_in_reach() && !is_leased) return;
   due_ = base::never;
   for (auto& [id, one] : open_) {
     time_point& asked_at = one.asked_at;
@@ -89,16 +87,11 @@ void fences::renew_lease() {
 }
 
 void fences::open_round(const uuid& requester, std::uint64_t id) {
-  fence_round round;
-  round.requester = requester;
-  round.id = id;
-  round.at = pledges_.fence_position();
-  round.beat = heartbeats_.newest() + 1;
   const fence_lease now = pledges_.lease();
-  round.is_sure = my_.now < now.until;
-  rounds_.push_back(round);
+  const bool is_sure = my_.now < now.until;
+  rounds_.push_back({requester, id, pledges_.fence_position(), heartbeats_.newest() + 1, is_sure});
   if (my_.now >= now.renew_from) renew_lease();
-  if (my_.now >= now.until) (void)heartbeats_.ask_for_echoes();
+  if (!is_sure) (void)heartbeats_.ask_for_echoes();
 }
 
 // Answers are given in the order of the questions: a later one covers no less, and its beat is no older.

@@ -60,10 +60,8 @@ void followers::handle(const peer& from, const held& m) {
 
 void followers::handle(const peer& from, const resume& m) {
   if (m.epoch < my_.epoch() && !cursors_[from].is_started) send_epoch_start(from);
-  const auto h = my_.history.holdings.find({from.process, from.seat});
-  if (m.next == 0 || m.epoch != my_.epoch() || h == my_.history.holdings.end() ||
-      h->second.epoch != my_.epoch())
-    return;
+  const holding* h = my_.find_holding({from.process, from.seat});
+  if (m.next == 0 || m.epoch != my_.epoch() || h == nullptr || h->epoch != my_.epoch()) return;
   if (m.next > my_.log.end() + 1) {
     return out_.refuse(from.process, "it misses position " + std::to_string(m.next) + ", the log ends at " +
                                          std::to_string(my_.log.end()));

@@ -125,7 +125,7 @@ bool placement::is_handing_over() const {
     return m.seat != my_.self && !leaving_.is_leaver(m.seat) && is_fit && is_eligible(m);
   };
   return my_.is_leaving && my_.is_leader() && !leaving_.is_last_with_data() &&
-         std::any_of(my_.views.newest->members.begin(), my_.views.newest->members.end(), is_heir) &&
+         std::ranges::any_of(my_.views.newest->members, is_heir) &&
          my_.senders.find(my_.self)->received.empty();
 }
 
@@ -133,14 +133,13 @@ bool placement::is_handing_over() const {
 // needs a leader that has what it lacks. A member with a slow disk would not stand either. So the leader goes
 // on until some member can.
 bool placement::is_eligible(const member& m) const {
-  const auto p = my_.peers.find(m.seat.process);
-  if (p != my_.peers.end() && p->second.is_disk_slow) return false;
+  const peer* p = my_.find_peer(m.seat.process);
+  if (p != nullptr && p->is_disk_slow) return false;
   const auto will_count = [&](const member& other) {
     return other.seat != my_.self && !other.arbitrator && other.weight_wanted > 0 &&
            !leaving_.is_leaver(other.seat) && !my_.is_suspected(other.seat);
   };
-  const auto& all = my_.views.newest->members;
-  return !m.arbitrator || std::none_of(all.begin(), all.end(), will_count);
+  return !m.arbitrator || std::ranges::none_of(my_.views.newest->members, will_count);
 }
 
 bool placement::is_fit_to_lead(const member& m) const {

@@ -71,15 +71,14 @@ void read_lease::give_back() {
 
 void read_lease::send(duration pledge) {
   stamp_ = std::max(stamp_ + 1, static_cast<std::uint64_t>(my_.now.time_since_epoch().count()));
-  const peer* leader = my_.find_peer(my_.leader());
-  if (leader != nullptr && my_.is_reachable(*leader))
-    out_.send_to(leader->process, lease_request{my_.epoch(), stamp_, micros_of(pledge)});
+  if (my_.is_leader_in_reach())
+    out_.send_to(my_.leader(), lease_request{my_.epoch(), stamp_, micros_of(pledge)});
 }
 
 bool read_lease::may_hold() const {
   const member_delays own = lag_.own();
-  return my_.is_follower() && my_.matched() == my_.epoch() && my_.primary.is_primary() &&
-         !my_.identity.arbitrator && !flow_.is_behind() && !own.is_lagging && !own.takes_no_clients;
+  return my_.is_matched() && my_.primary.is_primary() && !my_.identity.arbitrator && !flow_.is_behind() &&
+         !own.is_lagging && !own.takes_no_clients;
 }
 
 bool read_lease::is_wanted() const {

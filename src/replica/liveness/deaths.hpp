@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "replica/lookup.hpp"
 #include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
@@ -13,11 +14,15 @@ class deaths {
   deaths(const member_state& my, std::vector<seat_id>& dead) : my_(my), dead_(dead) {}
 
   /// True if that is news.
-  bool prove(const seat_id& seat);
-  /// The first entry of an epoch names these.
-  void learn(const std::vector<seat_id>& seats);
+  bool prove(const seat_id& seat) {
+    if (seat == my_.self || !my_.is_in_current_views(seat) || contains(dead_, seat)) return false;
+    dead_.push_back(seat);
+    return true;
+  }
   /// Only members count.
-  void note_committed(const view& v);
+  void note_committed(const view& v) {
+    std::erase_if(dead_, [&](const seat_id& seat) { return v.find(seat) == nullptr; });
+  }
   void forget_all() { dead_.clear(); }
 
  private:

@@ -4,10 +4,7 @@
 #include "replica/liveness/primacy.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
-
-#include "base/limits.hpp"
 
 namespace hauberk::replica {
 
@@ -49,11 +46,6 @@ void primacy::consent_to_eviction() {
   consent_to_leave();
 }
 
-void primacy::take_back_consent() {
-  forget_consent();
-  judge();
-}
-
 void primacy::note_told(view_ptr v, position_t at) {
   own_.is_told = true;
   own_.told_view = std::move(v);
@@ -62,28 +54,12 @@ void primacy::note_told(view_ptr v, position_t at) {
 
 // Until when the members of `v` that echoed last make a quorum with me.
 time_point primacy::lease_of(const view& v) const {
-  const duration whole = my_.settings.suspect_timeout;
-  const duration span = whole * 4 / 5;
-  std::array<std::pair<time_point, const member*>, base::limits::members_max> echoes;
-  std::size_t count = 0;
-  tally weights(v, my_.dead);
-  for (const member& m : v.members) {
-    if (m.seat == my_.self) {
-      weights.count(m);
-      continue;
-    }
-    const auto at = my_.peers.find(m.seat.process);
-    if (at != my_.peers.end() && at->second.seat == m.seat.number && at->second.echo != 0)
-      echoes[count++] = {at->second.echoed_at, &m};
-  }
-  if (weights.is_quorum()) return base::never;
-  std::sort(echoes.begin(), echoes.begin() + count,
-            [](const auto& a, const auto& b) { return a.first > b.first; });
-  for (std::size_t i = 0; i < count; ++i) {
-    weights.count(*echoes[i].second);
-    if (weights.is_quorum()) return echoes[i].first + span;
-  }
-  return time_point{};
+  const duration span = my_.settings.suspect_timeout * 4 / 5;
+  return reached_by_quorum(v, my_.dead, [&](const member& m) {
+    if (m.seat == my_.self) return base::never;
+    const peer* p = my_.find_seated(m.seat);
+    return p == nullptr || p->echo == 0 ? time_point{} : p->echoed_at + span;
+  });
 }
 
 time_point primacy::next_deadline() const {

@@ -25,8 +25,7 @@ class primacy {
   /// A follower gives up being primary, so that the leader of this epoch need not wait for its lease.
   void consent_to_leave();
   void consent_to_eviction();
-  void take_back_consent();
-  /// The consent was the old seat's.
+  /// It is taken back, or it was the old seat's.
   void forget_consent() { own_.consent = {}; }
 
   /// The application gets this view.

@@ -5,7 +5,10 @@
 #include "replica/liveness/relaying.hpp"
 
 #include <algorithm>
+#include <string>
 #include <utility>
+
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 
@@ -14,10 +17,6 @@ namespace {
 constexpr std::uint32_t piece_bytes = 64 * 1024;    ///< of a payload in one relayed frame
 constexpr std::uint64_t window_bytes = 256 * 1024;  ///< relayed and not yet receipted
 constexpr std::uint64_t passed_on_max = 4096;       ///< control frames for one origin between two beats
-
-bool contains(const std::vector<uuid>& set, const uuid& one) {
-  return std::find(set.begin(), set.end(), one) != set.end();
-}
 
 std::uint64_t bytes_of(const data& m) {
   std::uint64_t bytes = 64;  // of the frame around them
@@ -65,7 +64,8 @@ relaying::new_routes relaying::choose_routes() {
     const uuid via = choose_middle(process, p);
     if (p == nullptr) {
       if (via.is_nil()) continue;
-      p = &peers_.add(process, name_in_views(process));
+      const member* m = my_.find_member(process);
+      p = &peers_.add(process, m != nullptr ? m->name : std::string());
     }
     if (p->via == via) continue;
     p->via = via;
@@ -84,13 +84,6 @@ relaying::new_routes relaying::choose_routes() {
     made.new_way.push_back(&p);
   }
   return made;
-}
-
-std::string relaying::name_in_views(const uuid& process) const {
-  for (const view_ptr& v : {my_.views.newest, my_.views.committed}) {
-    if (const member* m = v ? v->find_process(process) : nullptr) return m->name;
-  }
-  return {};
 }
 
 void relaying::begin_turn() {
@@ -140,7 +133,6 @@ void relaying::pump() {
   }
 }
 
-// The leader says how far it has my broadcasts.
 void relaying::take_receipt(const resume& m) {
   if (m.have >= outbox_.end()) return;  // more than I ever sent
   data_.have = m.have;

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <deque>
-#include <string>
 #include <vector>
 
 #include "replica/ordering/outbox.hpp"
@@ -47,7 +46,6 @@ class relaying {
   };
 
   [[nodiscard]] uuid choose_middle(const uuid& target, const peer* known) const;
-  [[nodiscard]] std::string name_in_views(const uuid& process) const;
   void pass_on(const peer& by, const envelope& message);
 
   const member_state& my_;

@@ -6,16 +6,10 @@
 #include <utility>
 
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 #include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
-
-namespace {
-template <typename One>
-bool contains(const std::vector<One>& set, const One& one) {
-  return std::find(set.begin(), set.end(), one) != set.end();
-}
-}  // namespace
 
 std::optional<std::vector<seat_id>> admission::handle(const peer& from, const join& m) {
   if (my_.is_joiner() || !my_.in_history()) return std::nullopt;
@@ -44,8 +38,8 @@ std::optional<std::vector<seat_id>> admission::handle(const peer& from, const jo
 }
 
 std::optional<position_t> admission::brought_by(const seat_id& seat) const {
-  const peer* p = my_.find_peer(seat.process);
-  if (p == nullptr || p->seat != seat.number) return std::nullopt;
+  const peer* p = my_.find_seated(seat);
+  if (p == nullptr) return std::nullopt;
   const auto& said = brought_[*p];
   return said && said->first == seat ? std::optional(said->second) : std::nullopt;
 }
@@ -73,8 +67,8 @@ std::size_t admission::kept_out() const {
 // Adds the joiner to `next` if nothing speaks against it.
 bool admission::admissible(candidate& c, view& next) {
   const join& asked = c.asked;
-  const peer* p = my_.find_peer(asked.seat.process);
-  if (p == nullptr || !p->is_up || p->seat != asked.seat.number) return false;
+  const peer* p = my_.find_seated(asked.seat);
+  if (p == nullptr || !p->is_up) return false;
   // The request may have been on its way for long. So the joiner must have heard me recently, over the link
   // by which it joins. It need not echo my beats: to a process from another history my seat may be a removed
   // one.
@@ -82,16 +76,12 @@ bool admission::admissible(candidate& c, view& next) {
   // It could not count here, and is needed where the group is being re-formed.
   if (!my_.primary.is_backed && asked.promised > next.keepers.era) return false;
   if (is_banned(c) || is_put_off(c)) return false;
-  if (std::string why = my_.views.newest->refusal_for(asked.terms, my_.log.end()); !why.empty()) {
-    refuse_join(c, errc::refused, true, std::move(why));
-    return false;
-  }
+  if (std::string why = my_.views.newest->refusal_for(asked.terms, my_.log.end()); !why.empty())
+    return refuse_join(c, errc::refused, true, std::move(why));
   if (!takes_its_name(c, next) || is_of_other_line(c, next) || !has_state(c, next)) return false;
-  if (next.members.size() >= base::limits::members_max) {
-    refuse_join(c, errc::refused, true,
-                "the group is full: it has " + std::to_string(base::limits::members_max) + " members");
-    return false;
-  }
+  if (next.members.size() >= base::limits::members_max)
+    return refuse_join(c, errc::refused, true,
+                       "the group is full: it has " + std::to_string(base::limits::members_max) + " members");
   const member* missing = missing_link(asked.seat.process, next);
   c.missing = missing == nullptr ? uuid{} : missing->seat.process;
   if (missing != nullptr) {
@@ -105,18 +95,20 @@ bool admission::admissible(candidate& c, view& next) {
 // `next` is without it.
 bool admission::takes_its_name(candidate& c, view& next) {
   const join& asked = c.asked;
-  const auto old = std::find_if(next.members.begin(), next.members.end(),
-                                [&](const member& m) { return m.name == asked.name; });
+  const auto old = std::ranges::find(next.members, asked.name, &member::name);
   if (old == next.members.end()) return true;
   const peer* before = my_.find_peer(old->seat.process);
   bool is_proven = old->seat.process == asked.seat.process;
   if (contains(asked.succeeds, old->seat)) {
-    const predecessor end =
-        old->seat == my_.self
-            ? predecessor::alive
-            : fate_of(before, old->seat, c, my_.is_silent(old->seat, my_.settings.suspect_timeout));
+    const predecessor end = old->seat == my_.self ? predecessor::alive : fate_of(old->seat, c);
     if (end == predecessor::unheard) return false;
-    if (end == predecessor::alive) return refuse_copy(c, *old);
+    if (end == predecessor::alive)
+      return refuse_join(
+          c, errc::name_in_use, true,
+          "its state file is a copy of that of " + old->name + ", which is a live member of the group (" +
+              old->address +
+              "): a copied machine needs a node.name, a certificate and an empty node.state_dir "
+              "of its own; to move the node, stop it there before it starts here");
     is_proven = true;
   }
   const bool is_down = before != nullptr && !before->is_up && before->is_refused;
@@ -125,10 +117,9 @@ bool admission::takes_its_name(candidate& c, view& next) {
     // The member may have lost its power, and come back with no file that names its seat. So the seat has to
     // answer first.
     if (old->seat != my_.self && before->echo <= c.beats) return false;
-    refuse_join(c, errc::name_in_use, true,
-                "the name " + asked.name + " belongs to a live member of the group (" + old->address +
-                    "): give this node another node.name, or stop that one first");
-    return false;
+    return refuse_join(c, errc::name_in_use, true,
+                       "the name " + asked.name + " belongs to a live member of the group (" + old->address +
+                           "): give this node another node.name, or stop that one first");
   }
   const bool is_certain = is_down && my_.is_silent(old->seat, my_.settings.surely_silent_after());
   const time_point gate = my_.proposal_gate(old->seat);
@@ -185,9 +176,8 @@ bool admission::has_state(candidate& c, const view& next) {
                                       " of history " + to_string(asked.recovered.history) +
                                       ", the group is in " + to_string(my_.history.id) +
                                       ", which does not include it";
-    refuse_join(c, errc::state_transfer_needed, true,
-                has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
-    return false;
+    return refuse_join(c, errc::state_transfer_needed, true,
+                       has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
   }
   const position_t from = asked.recovered.position, first = my_.log.announceable_from();
   if (my_.identity.arbitrator && !asked.arbitrator && from + 1 < first) {  // who leads after me may have more
@@ -204,14 +194,12 @@ bool admission::has_state(candidate& c, const view& next) {
     }
     return false;
   }
-  if (!asked.arbitrator && (from > my_.log.end() || from + 1 < first)) {
-    refuse_join(c, errc::state_transfer_needed, true,
-                transfer_words(from > my_.log.end() ? "it says that it has (the log here ends at " +
-                                                          std::to_string(my_.log.end()) + ")"
-                                                    : "it has",
-                               from, donor_for(asked.seat, next), first));
-    return false;
-  }
+  if (!asked.arbitrator && (from > my_.log.end() || from + 1 < first))
+    return refuse_join(c, errc::state_transfer_needed, true,
+                       transfer_words(from > my_.log.end() ? "it says that it has (the log here ends at " +
+                                                                 std::to_string(my_.log.end()) + ")"
+                                                           : "it has",
+                                      from, donor_for(asked.seat, next), first));
   return true;
 }
 
@@ -243,15 +231,6 @@ bool admission::is_put_off(candidate& c) {
   return true;
 }
 
-bool admission::refuse_copy(candidate& c, const member& original) {
-  refuse_join(c, errc::name_in_use, true,
-              "its state file is a copy of that of " + original.name +
-                  ", which is a live member of the group (" + original.address +
-                  "): a copied machine needs a node.name, a certificate and an empty node.state_dir of its "
-                  "own; to move the node, stop it there before it starts here");
-  return false;
-}
-
 // The view uses the newest version that all its members speak. An older joiner takes it to an older version,
 // until that one is gone or upgraded.
 bool admission::take_in(candidate& c, view& next) {
@@ -268,23 +247,23 @@ bool admission::take_in(candidate& c, view& next) {
   next.members.push_back(std::move(m));
   if (next.common_protocol() == 0) {
     next.members.pop_back();
-    refuse_join(c, errc::refused, true,
-                "it speaks the protocol versions " + std::to_string(asked.speaks.min) + " to " +
-                    std::to_string(asked.speaks.max) + ", this group is in version " +
-                    std::to_string(my_.views.newest->protocol) +
-                    ", and some member speaks none of the joiner's versions: upgrade the older side first");
-    return false;
+    return refuse_join(
+        c, errc::refused, true,
+        "it speaks the protocol versions " + std::to_string(asked.speaks.min) + " to " +
+            std::to_string(asked.speaks.max) + ", this group is in version " +
+            std::to_string(my_.views.newest->protocol) +
+            ", and some member speaks none of the joiner's versions: upgrade the older side first");
   }
   next.joined.push_back(asked.seat);
   return true;
 }
 
-admission::predecessor admission::fate_of(const peer* before, const seat_id& seat, const candidate& successor,
-                                          bool is_silent) {
-  if (before == nullptr || before->seat != seat.number) return predecessor::dead;
+admission::predecessor admission::fate_of(const seat_id& seat, const candidate& successor) const {
+  const peer* before = my_.find_seated(seat);
+  if (before == nullptr) return predecessor::dead;
   if (before->echo > successor.beats) return predecessor::alive;
-  const bool is_linked = before->is_up || !before->via.is_nil();
-  return is_linked && !is_silent ? predecessor::unheard : predecessor::dead;
+  const bool may_answer = my_.is_reachable(*before) && !my_.is_silent(seat, my_.settings.suspect_timeout);
+  return may_answer ? predecessor::unheard : predecessor::dead;
 }
 
 // The seat of a member of that name is proven dead if its successor holds its state file. And a process that
@@ -294,8 +273,7 @@ std::vector<seat_id> admission::proven_dead(const candidate& c) const {
   const join& m = c.asked;
   std::vector<seat_id> dead;
   for (const seat_id& seat : m.succeeds) {
-    const bool is_quiet = my_.is_silent(seat, my_.settings.suspect_timeout);
-    if (fate_of(my_.find_peer(seat.process), seat, c, is_quiet) == predecessor::dead) dead.push_back(seat);
+    if (fate_of(seat, c) == predecessor::dead) dead.push_back(seat);
   }
   for (const view_ptr& v : {my_.views.newest, my_.views.committed}) {
     const member* old = v ? v->find_process(m.seat.process) : nullptr;
@@ -361,7 +339,7 @@ void admission::name_missing_link(candidate& c, const member& m) {
                join_refused{c.asked.seat, static_cast<std::uint32_t>(errc::refused), false, text});
 }
 
-void admission::refuse_join(candidate& c, errc reason, bool is_final, std::string text,
+bool admission::refuse_join(candidate& c, errc reason, bool is_final, std::string text,
                             std::optional<position_t> shared, bool keeps_files) {
   const seat_id& seat = c.asked.seat;
   if (is_final) c.is_refused = true;
@@ -375,6 +353,7 @@ void admission::refuse_join(candidate& c, errc reason, bool is_final, std::strin
   if (is_final) founding_.await_no_more(my_.name_of(seat));
   out_.send_to(seat.process, join_refused{seat, static_cast<std::uint32_t>(reason), is_final, std::move(text),
                                           shared, keeps_files});
+  return false;
 }
 
 }  // namespace hauberk::replica

@@ -63,15 +63,14 @@ class admission {
   bool is_of_other_line(candidate& c, const view& next);
   bool is_banned(candidate& c);
   bool is_put_off(candidate& c);
-  bool refuse_copy(candidate& c, const member& original);
   bool take_in(candidate& c, view& next);
-  [[nodiscard]] static predecessor fate_of(const peer* before, const seat_id& seat,
-                                           const candidate& successor, bool is_silent);
+  [[nodiscard]] predecessor fate_of(const seat_id& seat, const candidate& successor) const;
   [[nodiscard]] std::vector<seat_id> proven_dead(const candidate& c) const;
   [[nodiscard]] std::string donor_for(const seat_id& joiner, const view& from) const;
   [[nodiscard]] const member* missing_link(const uuid& joiner, const view& next);
   void name_missing_link(candidate& c, const member& m);
-  void refuse_join(candidate& c, errc reason, bool is_final, std::string text,
+  /// Returns false, as each check does that keeps a joiner out.
+  bool refuse_join(candidate& c, errc reason, bool is_final, std::string text,
                    std::optional<position_t> shared = {}, bool keeps_files = false);
 
   const member_state& my_;

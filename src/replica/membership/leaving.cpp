@@ -25,9 +25,7 @@ bool leaving::is_survivable(view next) const {
 }
 
 void leaving::handle(const peer& from, const evict_notice& m) {
-  if (!my_.is_follower() || from.process != my_.leader() || m.epoch != my_.epoch() ||
-      my_.matched() != my_.epoch())
-    return;
+  if (!my_.follows(from.process) || m.epoch != my_.epoch()) return;
   if (!my_.seat.is_admitted || !my_.is_member()) return;
   primacy_.consent_to_eviction();
   out_.send_to(from.process, evict_consent{my_.epoch()});
@@ -78,7 +76,8 @@ void leaving::take_back_consent() {
       my_.log.epoch_at(my_.committed()) <= my_.primary.consent.epoch)
     return;
   if (my_.is_leaving && !my_.is_leader()) return;
-  primacy_.take_back_consent();
+  primacy_.forget_consent();
+  primacy_.judge();
 }
 
 // Everything that was ordered has been delivered. The rest never will be.
@@ -103,12 +102,11 @@ const removal* leaving::final_removal() const {
 bool leaving::is_awaited_by_leaver() const {
   if (my_.now >= my_.views.committed_since + my_.settings.suspect_timeout) return false;
   const auto is_waiting = [&](const member& m) {
-    const auto p = my_.peers.find(m.seat.process);
-    return p != my_.peers.end() && p->second.is_up && p->second.seat == m.seat.number;
+    const peer* p = my_.find_seated(m.seat);
+    return p != nullptr && p->is_up;
   };
-  const auto& v = *my_.views.committed;
-  return std::any_of(v.left.begin(), v.left.end(), is_waiting) ||
-         std::any_of(v.evicted.begin(), v.evicted.end(), is_waiting);
+  const view& v = *my_.views.committed;
+  return std::ranges::any_of(v.left, is_waiting) || std::ranges::any_of(v.evicted, is_waiting);
 }
 
 // A removed member still votes for the old view until the others can do without it. That is so when enough
@@ -122,9 +120,8 @@ bool leaving::is_released() const {
   std::vector<seat_id> knowing;
   if (my_.disk.commits_upto >= my_.views.committed_at) knowing.push_back(my_.self);
   for (const member& m : my_.views.committed->members) {
-    const auto h = my_.history.holdings.find(m.seat);
-    if (h != my_.history.holdings.end() && h->second.committed >= my_.views.committed_at)
-      knowing.push_back(m.seat);
+    const holding* h = my_.find_holding(m.seat);
+    if (h != nullptr && h->committed >= my_.views.committed_at) knowing.push_back(m.seat);
   }
   return is_quorum(*my_.views.committed, knowing, my_.dead);
 }

@@ -62,12 +62,11 @@ std::optional<view> membership::wanted_view() {
   }
   admission_.admit(next);
   if (!requests_.changes().empty() && !keeper_changes_.holds_eviction())
-    (void)attempt(next, [&](view& with) { changes_.apply_first(with); });
+    attempt(next, [&](view& with) { changes_.apply_first(with); });
   demote_laggards(next);
   if (auto keepers = keeper_changes_.next_step()) next.keepers = std::move(*keepers);
   next.protocol = next.common_protocol();
-  const auto by_seat = [](const member& a, const member& b) { return a.seat < b.seat; };
-  std::sort(next.members.begin(), next.members.end(), by_seat);
+  std::ranges::sort(next.members, {}, &member::seat);
   for (const member& m : next.lost) {
     if (my_.is_proven_dead(m.seat)) next.dead.push_back(m.seat);
   }
@@ -87,16 +86,14 @@ std::optional<view> membership::wanted_view() {
     return a.seat == b.seat && a.weight == b.weight && a.weight_wanted == b.weight_wanted &&
            a.catching_up == b.catching_up;
   };
-  if (std::equal(next.members.begin(), next.members.end(), my_.views.newest->members.begin(),
-                 my_.views.newest->members.end(), same) &&
+  if (std::ranges::equal(next.members, my_.views.newest->members, same) &&
       next.bans == my_.views.newest->bans && next.keepers == my_.views.newest->keepers && !is_view_awaited) {
     next = next_view();
     return rollout_.take_step(next) ? std::optional(std::move(next)) : std::nullopt;
   }
   if (const member* m = rollout_.gone_unproved(next)) {
-    const std::string words = m->name + " left before it proved that it can use the change";
     next = next_view();
-    rollout_.abort(next, m->name, words);
+    rollout_.abort_for(*m, next);
   }
   return next;
 }
@@ -122,12 +119,10 @@ view membership::next_view() {
 }
 
 // Applies one change, unless it has to wait for answers. The other changes go on without it.
-bool membership::attempt(view& next, const std::function<void(view&)>& step) {
+void membership::attempt(view& next, const std::function<void(view&)>& step) {
   view with = next;
   step(with);
-  if (!roll_call_.is_answered(with)) return false;
-  next = std::move(with);
-  return true;
+  if (roll_call_.is_answered(with)) next = std::move(with);
 }
 
 bool membership::is_committable(const view& next) const {
@@ -154,8 +149,7 @@ bool membership::is_data_among(const std::vector<member>& who) const {
 
 void membership::judge_member(const member& m, view& next) {
   if (m.seat == my_.self) return;
-  const auto at = std::find_if(next.members.begin(), next.members.end(),
-                               [&](const member& one) { return one.seat == m.seat; });
+  const auto at = std::ranges::find(next.members, m.seat, &member::seat);
   if (leaving_.is_ready(m.seat)) return;
   const bool is_leaving = leaving_.is_leaver(m.seat);
   const peer* p = my_.find_peer(m.seat.process);
@@ -185,7 +179,7 @@ void membership::judge_member(const member& m, view& next) {
     const bool is_ready = !my_.is_suspected(m.seat) && has_view && is_near && reaches_back(m.seat);
     const bool stays_demoted = flow_.is_demoted_for_backlog(*my_.views.newest, m) && !flow_.keeps_up(m.seat);
     if (is_ready && !stays_demoted && !(p != nullptr && flow_.applies_first(m, *p))) {
-      (void)attempt(next, [&](view& with) {
+      attempt(next, [&](view& with) {
         member& one = with.members[static_cast<std::size_t>(at - next.members.begin())];
         one.catching_up = false;
         one.weight = one.weight_wanted;
@@ -197,7 +191,7 @@ void membership::judge_member(const member& m, view& next) {
 // One member leaves with each view, and after the silent ones are removed, since it helps with that.
 void membership::let_go(const member& m, view& next) {
   if (!leaving_.is_ready(m.seat) || !next.left.empty() || keeper_changes_.holds_leavers()) return;
-  (void)attempt(next, [&](view& without) {
+  attempt(next, [&](view& without) {
     without.left.push_back(m);
     std::erase_if(without.members, [&](const member& one) { return one.seat == m.seat; });
   });
@@ -208,9 +202,8 @@ void membership::let_go(const member& m, view& next) {
 // sent something recently.
 void membership::demote_laggards(view& next) {
   const auto speaks = [&](const member& m) {
-    const auto p = my_.peers.find(m.seat.process);
-    return m.seat == my_.self ||
-           (p != my_.peers.end() && my_.now - p->second.last_frame_at < my_.quiet_after());
+    const peer* p = my_.find_peer(m.seat.process);
+    return m.seat == my_.self || (p != nullptr && my_.now - p->last_frame_at < my_.quiet_after());
   };
   for (std::size_t i = 0; i < next.members.size(); ++i) {
     const member& m = next.members[i];
@@ -258,10 +251,9 @@ bool membership::is_nearly_here(const seat_id& seat, position_t upto) const {
   std::uint64_t lacked = 0;
   for (position_t at = my_.log.end(); at > upto && my_.log.holds(at) && lacked <= caught_up_bytes; --at)
     lacked += my_.log.bytes_at(at);
-  const auto h = my_.history.holdings.find(seat);
+  const holding* h = my_.find_holding(seat);
   std::uint64_t got = little_bytes;
-  for (position_t at = upto;
-       h != my_.history.holdings.end() && at > h->second.earlier && my_.log.holds(at) && got < lacked; --at)
+  for (position_t at = upto; h != nullptr && at > h->earlier && my_.log.holds(at) && got < lacked; --at)
     got += my_.log.bytes_at(at);
   return lacked <= std::min(got, caught_up_bytes);
 }

@@ -52,7 +52,7 @@ class membership {
  private:
   [[nodiscard]] std::optional<view> wanted_view();
   [[nodiscard]] view next_view();
-  bool attempt(view& next, const std::function<void(view&)>& step);
+  void attempt(view& next, const std::function<void(view&)>& step);
   [[nodiscard]] bool is_committable(const view& next) const;
   [[nodiscard]] bool is_data_among(const std::vector<member>& who) const;
 

@@ -1,18 +1,12 @@
 #include "replica/membership/outsiders.hpp"
 
-#include <algorithm>
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 
-void outsiders::notice(const peer& p) {
-  if (p.history == my_.history.id)
-    notice_stranger(p);
-  else
-    notice_ancestor(p);
-}
-
 // Tells a process of this history that its seat is over. Otherwise it would wait for ever.
-void outsiders::notice_stranger(const peer& p) {
+void outsiders::notice(const peer& p) {
+  if (p.history != my_.history.id) return notice_ancestor(p);
   if (!my_.views.committed || !my_.seat.is_admitted) return;
   const seat_id seat{p.process, p.seat};
   const view_ptr known = my_.views.committed;
@@ -27,11 +21,8 @@ void outsiders::notice_stranger(const peer& p) {
                    removed{my_.history.id, *gone, true, my_.views.newest_at, my_.is_view_unstored()});
     return;
   }
-  if (my_.views.committed->find(seat) != nullptr || my_.is_in_newest(seat)) {
-    strangers_.erase(p.process);
-    return;
-  }
-  if (!my_.primary.is_held) {  // it may be in a view that I have not heard of
+  // Without a quorum: it may be in a view that I have not heard of.
+  if (my_.is_in_current_views(seat) || !my_.primary.is_held) {
     strangers_.erase(p.process);
     return;
   }
@@ -44,10 +35,7 @@ void outsiders::notice_stranger(const peer& p) {
 // For a member of a history that this one continues: its own is over.
 void outsiders::notice_ancestor(const peer& p) {
   if (!my_.primary.is_held || !my_.views.committed) return;
-  const auto& forks = my_.views.committed->forks;
-  const bool is_ancestor = std::any_of(
-      forks.begin(), forks.end(), [&](const recovered_position& fork) { return fork.history == p.history; });
-  if (!is_ancestor || p.seat == 0) return;
+  if (!contains(my_.views.committed->forks, p.history, &recovered_position::history) || p.seat == 0) return;
   const seat_id seat{p.process, p.seat};
   const removal* gone = my_.views.committed->find_removal(seat);
   out_.send_to(p.process, removed{my_.history.id,

@@ -18,7 +18,6 @@ class outsiders {
   void notice(const peer& p);
 
  private:
-  void notice_stranger(const peer& p);
   void notice_ancestor(const peer& p);
 
   const member_state& my_;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 
@@ -66,7 +67,7 @@ void requests::send_due() {
     if (my_.is_leader()) {
       one.asked_at = my_.now;
       own.push_back({id, one.what});
-    } else if (const peer* p = my_.find_peer(my_.leader()); p != nullptr && my_.is_reachable(*p)) {
+    } else if (my_.is_leader_in_reach()) {
       one.asked_at = my_.now;
       out_.send_to(my_.leader(), change_request{id, one.what});
     }
@@ -114,20 +115,15 @@ void requests::note_change(const uuid& requester, const change_request& m) {
   auto& queue = std::holds_alternative<policy_change>(m.what) ? epoch_.proposals : epoch_.changes;
   if (queue.size() >= base::limits::changes_max || std::any_of(queue.begin(), queue.end(), is_it)) return;
   // A request that was answered is not carried out again: another member may have changed the same since.
-  const auto known = std::find_if(answered_.begin(), answered_.end(), is_it);
-  if (known == answered_.end()) {
-    const member* by = my_.views.newest->find_process(requester);
-    queue.push_back({requester, m.id, m.what, by != nullptr ? by->name : std::string(), errc::ok, {}});
-    // A leader goes last. Otherwise two that are to be evicted would hand over to each other for ever.
-    const auto spares_me = [&](const wanted_change& one) {
-      const auto* what = std::get_if<eviction>(&one.what);
-      return what == nullptr || what->seat != my_.self;
-    };
-    if (std::holds_alternative<eviction>(m.what))
-      std::stable_partition(queue.begin(), queue.end(), spares_me);
-  } else {
-    answer(*known);
-  }
+  if (const wanted_change* known = find_where(answered_, is_it)) return answer(*known);
+  const member* by = my_.views.newest->find_process(requester);
+  queue.push_back({requester, m.id, m.what, by != nullptr ? by->name : std::string(), errc::ok, {}});
+  // A leader goes last. Otherwise two that are to be evicted would hand over to each other for ever.
+  const auto spares_me = [&](const wanted_change& one) {
+    const auto* what = std::get_if<eviction>(&one.what);
+    return what == nullptr || what->seat != my_.self;
+  };
+  if (std::holds_alternative<eviction>(m.what)) std::stable_partition(queue.begin(), queue.end(), spares_me);
 }
 
 void requests::answer(const wanted_change& what) {

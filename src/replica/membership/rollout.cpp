@@ -13,6 +13,7 @@
 
 #include "base/format.hpp"
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 
@@ -67,7 +68,6 @@ bool rollout::awaits_disks() const {
   return my_.progress.is_durable() && my_.progress.released() < my_.views.committed_at;
 }
 
-// `next` is the newest view with its number raised.
 bool rollout::take_step(view& next) {
   group_policy& p = next.policy;
   if (!p.prepared.empty()) {
@@ -91,12 +91,12 @@ bool rollout::take_step(view& next) {
 const member* rollout::gone_unproved(const view& next) const {
   if (next.policy.prepared.empty()) return nullptr;
   const auto is_gone = [&](const member& m) { return next.find(m.seat) == nullptr && !has_proved(m.seat); };
-  const auto at = std::find_if(my_.views.newest->members.begin(), my_.views.newest->members.end(), is_gone);
-  return at == my_.views.newest->members.end() ? nullptr : &*at;
+  return find_where(my_.views.newest->members, is_gone);
 }
 
-void rollout::abort(view& next, const std::string& culprit, std::string reason) {
-  end(next, {policy_step::abort, errc::refused, culprit, std::move(reason)});
+void rollout::abort_for(const member& unproved, view& next) {
+  const std::string reason = unproved.name + " left before it proved that it can use the change";
+  end(next, {policy_step::abort, errc::refused, unproved.name, reason});
 }
 
 void rollout::note_proof(const seat_id& seat, const policy_proof& m) {
@@ -116,8 +116,7 @@ void rollout::tell_proof() {
   if (my_.disk.held_upto < my_.views.committed_at)
     return;  // started anew, it would not know what it has proved
   if (my_.is_leader()) return note_proof(my_.self, mine_);
-  const peer* p = my_.find_peer(my_.leader());
-  if (p == nullptr || !my_.is_reachable(*p)) return;
+  if (!my_.is_leader_in_reach()) return;
   if (told_at_ != time_point{} && my_.now < told_at_ + my_.settings.repeat_after()) return;
   told_at_ = my_.now;
   out_.send_to(my_.leader(), mine_);
@@ -149,9 +148,8 @@ std::optional<rollout::outcome_of_proofs> rollout::judge_proofs() const {
   }
   if (proved == members.size()) {
     if (!my_.views.newest->policy.is_trial) return outcome_of_proofs{policy_step::activate, errc::ok, {}, {}};
-    const std::string all = members.size() == 1 ? "the only member" : "all " + std::to_string(members.size());
-    return outcome_of_proofs{
-        policy_step::abort, errc::ok, {}, all + (members.size() == 1 ? "" : " members") + " can"};
+    const std::string who = proved == 1 ? "the only member" : fmt::format("all {} members", proved);
+    return outcome_of_proofs{policy_step::abort, errc::ok, {}, who + " can"};
   }
   const bool is_late = epoch_.collected_for == my_.views.newest->policy.prepared_in &&
                        my_.now >= epoch_.collected_since + my_.settings.policy_timeout;

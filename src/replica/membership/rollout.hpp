@@ -34,7 +34,7 @@ class rollout {
   bool take_step(view& next);
   /// A member that `next` lacks, and that has not proved the prepared policy; null if there is none.
   [[nodiscard]] const member* gone_unproved(const view& next) const;
-  void abort(view& next, const std::string& culprit, std::string reason);
+  void abort_for(const member& unproved, view& next);
   void forget_epoch() { epoch_ = {}; }
 
  private:

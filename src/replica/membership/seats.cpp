@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "replica/lookup.hpp"
 #include "replica/recovery/advice.hpp"
 
 namespace hauberk::replica {
@@ -111,7 +112,7 @@ bool seats::note_committed(const view& v) {
     seat_.is_removed = true;
     return true;
   }
-  const bool has_asked = std::ranges::find(v.left, my_.self, &member::seat) != v.left.end();
+  const bool has_asked = contains(v.left, my_.self, &member::seat);
   seat_.parted = has_asked ? seat_state::parting::left : seat_state::parting::evicted;
   return false;
 }

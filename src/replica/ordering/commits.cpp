@@ -2,10 +2,10 @@
 #include "replica/ordering/commits.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 #include "replica/write_ahead.hpp"
 
 namespace hauberk::replica {
@@ -119,7 +119,7 @@ void commits::announce_held(batching& batches, bool awaits_sync) {
   for (const member& m : my_.views.newest->members) {
     const peer* p = m.seat == my_.self ? nullptr : my_.find_peer(m.seat.process);
     if (p == nullptr || !my_.is_reachable(*p)) continue;
-    bool& is_owed = listeners_[*p].is_owed;
+    bool& is_owed = is_owed_[*p];
     if (!is_owed && !waits_for(*p, m, now)) continue;
     is_owed = batches.defer_commit(*p);
     if (!is_owed) to.push_back(p->process);
@@ -136,8 +136,7 @@ time_point commits::hold_gate(position_t at) const {
   const view& next = *my_.log.view_at(at);
   if (next.history != my_.history.id) return gate;  // decided long ago, and that seat may be heard again
   for (const member& m : next.lost) {
-    const bool is_dead = std::find(next.dead.begin(), next.dead.end(), m.seat) != next.dead.end();
-    if (!is_dead) gate = std::max(gate, my_.removal_gate(m.seat));
+    if (!contains(next.dead, m.seat)) gate = std::max(gate, my_.removal_gate(m.seat));
   }
   return gate;
 }
@@ -151,26 +150,10 @@ void commits::enter_history(const uuid& id, position_t founded_at) {
 
 // The highest position that a quorum of `v` holds in the epoch that I am matched with.
 position_t commits::agreed(const view& v) const {
-  std::array<std::pair<position_t, const member*>, base::limits::members_max> holders;
-  std::size_t count = 0;
-  for (const member& m : v.members) {
-    if (m.weight == 0) continue;
-    if (m.seat == my_.self) {
-      holders[count++] = {my_.vouched(), &m};
-      continue;
-    }
-    const auto h = my_.history.holdings.find(m.seat);
-    const bool is_counted = h != my_.history.holdings.end() && h->second.epoch == my_.matched();
-    if (is_counted) holders[count++] = {h->second.upto, &m};
-  }
-  std::sort(holders.begin(), holders.begin() + count,
-            [](const auto& a, const auto& b) { return a.first > b.first; });
-  tally weights(v, my_.epoch_dead);
-  for (std::size_t i = 0; i < count; ++i) {
-    weights.count(*holders[i].second);
-    if (weights.is_quorum()) return holders[i].first;
-  }
-  return 0;
+  const auto held_by = [&](const member& m) {
+    return m.seat == my_.self ? my_.vouched() : my_.held_in(my_.matched(), m.seat);
+  };
+  return reached_by_quorum(v, my_.epoch_dead, held_by);
 }
 
 std::optional<position_t> commits::apply_until_view() {

@@ -67,10 +67,7 @@ class commits {
     std::uint64_t bytes = 0;  ///< committed here since everybody was told
     bool is_turn = false;     ///< it is time for my beat, and all hear this with it
   } said_;
-  struct listener {
-    bool is_owed = false;  ///< it has not heard `to_some`, which waits for its batch
-  };
-  per_link<listener> listeners_;
+  per_link<bool> is_owed_;  ///< it has not heard `to_some`, which waits for its batch
   position_t heard_committed_ = 0;
 };
 

@@ -19,7 +19,7 @@ bool is_pooled(const sender& from, sequence_t sequence) {
 }  // namespace
 
 void fetching::handle(const peer& from, const fetched& m) {
-  if (m.epoch != my_.matched() || my_.matched() != my_.epoch() || !my_.is_follower()) return;
+  if (m.epoch != my_.epoch() || !my_.is_matched()) return;
   const bool is_donor = from.process == donor_;
   if (m.payloads.empty()) {
     if (!is_donor) return;
@@ -95,7 +95,7 @@ void fetching::drop_partial() {
 next_step fetching::consider() {
   if (partial_sequence_ != 0 && partial_at_ <= my_.progress.held())
     drop_partial();  // its sender brought it after all
-  if (!my_.is_follower() || my_.matched() != my_.epoch() || my_.progress.held() == my_.log.end()) return {};
+  if (!my_.is_matched() || my_.progress.held() == my_.log.end()) return {};
   const position_t at = my_.progress.held() + 1;
   const entry& head = my_.log.at(at);
   if (head.what != kind::message) return {};
@@ -185,10 +185,7 @@ fetching::donors fetching::choose_donor() const {
     // A member that is silent may have it, and never answer. What counts is that I hear it. A member that no
     // longer echoes my beats, because I am to go, still serves me.
     if (my_.now - p.last_beat_at >= my_.settings.inactive_timeout) continue;
-    const auto h = my_.history.holdings.find({process, p.seat});
-    if (h == my_.history.holdings.end() || h->second.epoch != my_.matched() ||
-        h->second.upto <= my_.progress.held())
-      continue;
+    if (my_.held_in(my_.matched(), {process, p.seat}) <= my_.progress.held()) continue;
     const bool is_before_me = process < my_.self.process;
     int rank = (process == my_.leader() ? 2 : 0) + (is_before_me ? 1 : 0);
     const auto gone = gone_.find(process);

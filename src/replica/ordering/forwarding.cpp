@@ -6,6 +6,8 @@
 #include <tuple>
 #include <utility>
 
+#include "replica/lookup.hpp"
+
 namespace hauberk::replica {
 
 namespace {
@@ -81,8 +83,7 @@ bool forwarding::reaches(const neighbour& one, const peer& sender) const {
   const bool is_flowing = s != nullptr && my_.now - s->brought_at < my_.stale_after();
   if (one.at == nullptr) return my_.is_direct(sender) || (is_flowing && forwarder_of(sender).is_nil());
   if (!my_.is_direct(*one.at) || !is_fellow(*one.at)) return false;
-  return std::ranges::find(one.at->links, sender.process) != one.at->links.end() ||
-         (is_flowing && forwarder_of(sender) == one.at->process);
+  return contains(one.at->links, sender.process) || (is_flowing && forwarder_of(sender) == one.at->process);
 }
 
 bool forwarding::is_fellow(const peer& p) const {
@@ -90,8 +91,7 @@ bool forwarding::is_fellow(const peer& p) const {
 }
 
 bool forwarding::wants(const peer& p, const uuid& sender) const {
-  const std::vector<uuid>& all = heard_[p].wants;
-  return std::ranges::find(all, sender) != all.end() && my_.is_direct(p) && is_fellow(p);
+  return contains(heard_[p].wants, sender) && my_.is_direct(p) && is_fellow(p);
 }
 
 bool forwarding::is_wanted(const uuid& sender) const {

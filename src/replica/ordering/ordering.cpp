@@ -14,9 +14,7 @@ constexpr position_t order_entries_max = 64 * 1024;  ///< in one frame
 }  // namespace
 
 std::optional<position_t> ordering::handle(const peer& from, const order& m) {
-  if (!my_.is_follower() || from.process != my_.leader() || m.epoch != my_.epoch() ||
-      my_.matched() != my_.epoch() || !is_in_place(from, m))
-    return std::nullopt;
+  if (!my_.follows(from.process) || m.epoch != my_.epoch() || !is_in_place(from, m)) return std::nullopt;
   position_t next = m.first;
   // A leader with a larger window announces more. What is left out here is asked for again.
   const position_t last = my_.progress.held() + 4 * announced_max();
@@ -63,7 +61,9 @@ bool ordering::accept(const order& m, const order_item& item, position_t& next, 
     return false;
   }
   if (const auto* noop = std::get_if<order_noop>(&item)) {
-    deaths_.learn(noop->dead);
+    // What one member knows to be proven dead is so for all. A lease may rest on it, and the successor has
+    // told others.
+    for (const seat_id& seat : noop->dead) deaths_.prove(seat);
     log_.append_noop(m.entry_epoch, noop->dead);
   } else {
     log_.append_view(m.entry_epoch, std::get<order_view>(item).what);
@@ -73,13 +73,11 @@ bool ordering::accept(const order& m, const order_item& item, position_t& next, 
 
 // The leader holds more than it has announced here, and nothing has come since.
 void ordering::notice_missed_order() {
-  const peer* p = my_.is_follower() && my_.matched() == my_.epoch() ? my_.find_peer(my_.leader()) : nullptr;
+  const peer* p = my_.is_matched() ? my_.find_peer(my_.leader()) : nullptr;
   const position_t end = my_.log.end();
   const bool is_still = std::exchange(end_seen_, end) == end;
   if (p == nullptr || !is_still || !my_.is_reachable(*p)) return;
-  const auto h = my_.history.holdings.find({p->process, p->seat});
-  if (h != my_.history.holdings.end() && h->second.epoch == my_.epoch() && h->second.upto > end)
-    spread_.send_resume(*p, asks::order);
+  if (my_.held_here({p->process, p->seat}) > end) spread_.send_resume(*p, asks::order);
 }
 
 void ordering::order_all() {
@@ -157,9 +155,8 @@ position_t ordering::order_limit(const peer& p) const {
                                                    : 0;  // what it holds is forgotten by now
   }
   // What is ordered counts as held by its leader.
-  const auto h = my_.history.holdings.find(seat);
-  return std::min(
-      {limit, my_.vouched(), (h == my_.history.holdings.end() ? 0 : h->second.upto) + announced_max()});
+  const holding* h = my_.find_holding(seat);
+  return std::min({limit, my_.vouched(), (h == nullptr ? 0 : h->upto) + announced_max()});
 }
 
 // How many entries are announced to a follower beyond what it holds. They are metadata with a bound of their

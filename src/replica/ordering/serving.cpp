@@ -49,9 +49,8 @@ void serving::pump() {
 
 bool serving::serve(const peer& p, range& asked) {
   // It may have got some of it from another donor meanwhile.
-  const auto h = my_.history.holdings.find({p.process, p.seat});
-  if (h != my_.history.holdings.end() && h->second.epoch == my_.matched() && h->second.upto >= asked.next) {
-    asked.next = h->second.upto + 1;
+  if (const position_t has = my_.held_in(my_.matched(), {p.process, p.seat}); has >= asked.next) {
+    asked.next = has + 1;
     asked.offset = 0;
     if (asked.next > asked.last) return false;
   }

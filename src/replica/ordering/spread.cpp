@@ -51,12 +51,10 @@ void spread::handle_forwarded(const peer& forwarder, const data& m) {
 
 bool spread::is_allowed(const peer& from, const data& m) {
   const std::uint64_t last_bytes = m.total != 0 ? m.total : m.payloads.back().size();
-  if (last_bytes > my_.settings.payload_bytes_max || (m.total != 0 && m.offset >= m.total)) {
-    out_.refuse(from.process, "a payload of " + std::to_string(last_bytes) + " bytes (allowed: " +
-                                  std::to_string(my_.settings.payload_bytes_max) + ", repl.max_ws_size)");
-    return false;
-  }
-  return true;
+  if (last_bytes <= my_.settings.payload_bytes_max && (m.total == 0 || m.offset < m.total)) return true;
+  out_.refuse(from.process, "a payload of " + std::to_string(last_bytes) + " bytes (allowed: " +
+                                std::to_string(my_.settings.payload_bytes_max) + ", repl.max_ws_size)");
+  return false;
 }
 
 pool::verdict spread::put(const peer& from, sender& s, const data& m) {
@@ -133,8 +131,7 @@ void spread::send_resume(const peer& to, asks what) {
       if (m.asks_payloads && !to.via.is_nil()) s->is_gapped = true;
     }
   }
-  const bool is_led = my_.is_follower() && to.process == my_.leader() && my_.matched() == my_.epoch();
-  if (what == asks::order && is_led) m.next = my_.log.end() + 1;
+  if (what == asks::order && my_.follows(to.process)) m.next = my_.log.end() + 1;
   out_.send_to(to.process, m);
 }
 
@@ -166,8 +163,8 @@ void spread::pump(bool is_draining) {
 void spread::send_receipts() {
   for (sender& s : senders_) {
     if (!std::exchange(s.is_receipt_due, false)) continue;
-    const peer* p = my_.find_peer(s.seat.process);
-    if (p != nullptr && my_.is_reachable(*p) && p->seat == s.seat.number) send_resume(*p, asks::nothing);
+    const peer* p = my_.find_seated(s.seat);
+    if (p != nullptr && my_.is_reachable(*p)) send_resume(*p, asks::nothing);
   }
 }
 
@@ -193,8 +190,8 @@ void spread::ask_again() {
     // Behind a hole more of the same kind is still on its way, and says nothing new until the answer is here.
     const duration apart = s.is_answer_due ? my_.settings.suspect_timeout : my_.settings.keepalive_period;
     if (!s.is_gapped || my_.now < s.asked_at + apart) continue;
-    const peer* p = my_.find_peer(s.seat.process);
-    if (p == nullptr || !my_.is_reachable(*p) || p->seat != s.seat.number) continue;
+    const peer* p = my_.find_seated(s.seat);
+    if (p == nullptr || !my_.is_reachable(*p)) continue;
     const std::uint64_t waiting = s.received.footprint() - s.received.begun_bytes();
     const bool has_room = my_.is_leader()
                               ? waiting <= my_.settings.window_bytes && has_room_for(s, s.received.have() + 1)

@@ -30,9 +30,8 @@ position_t trimming::held_by_weighted() const {
   for (const view* in : {my_.views.newest.get(), is_undecided ? my_.views.committed.get() : nullptr}) {
     if (in == nullptr) continue;
     for (const member& m : in->members) {
-      const auto h = my_.history.holdings.find(m.seat);
-      if (m.weight > 0 && m.seat != my_.self && h != my_.history.holdings.end())
-        all = std::min(all, my_.surely_held(h->second));
+      const holding* h = my_.find_holding(m.seat);
+      if (m.weight > 0 && m.seat != my_.self && h != nullptr) all = std::min(all, my_.surely_held(*h));
     }
   }
   return all;
@@ -42,9 +41,8 @@ position_t trimming::held_by_weighted() const {
 // silent, so that there is time to judge it before the senders have to wait.
 std::uint64_t trimming::unstable_max() const {
   const auto is_silent_now = [&](const member& m) {
-    const auto p = my_.peers.find(m.seat.process);
-    return m.weight > 0 && p != my_.peers.end() &&
-           my_.now - p->second.last_frame_at >= my_.settings.keepalive_period / 2;
+    const peer* p = my_.find_peer(m.seat.process);
+    return m.weight > 0 && p != nullptr && my_.now - p->last_frame_at >= my_.settings.keepalive_period / 2;
   };
   const bool is_judged = my_.is_leader() && my_.pinned_bytes() > my_.settings.window_bytes / 8 * 7;
   const bool is_larger = is_judged && std::ranges::any_of(my_.views.newest->members, is_silent_now);
@@ -59,9 +57,7 @@ position_t trimming::held_by_all(const view& in) const {
     const bool is_awaited =
         !has_data && !m.arbitrator && m.weight_wanted > 0;  // else only arbitrators have it
     if ((m.weight == 0 && !is_awaited) || m.seat == my_.self) continue;
-    const auto h = my_.history.holdings.find(m.seat);
-    all = std::min(all,
-                   h != my_.history.holdings.end() && h->second.epoch == my_.matched() ? h->second.upto : 0);
+    all = std::min(all, my_.held_in(my_.matched(), m.seat));
   }
   return all;
 }
@@ -119,9 +115,9 @@ position_t trimming::pinned_from() const {
   for (const member& m : my_.views.newest->members) {
     const bool is_owed = m.catching_up || m.weight > 0;
     if (!is_owed || m.seat == my_.self || my_.is_suspected(m.seat)) continue;
-    const auto h = my_.history.holdings.find(m.seat);
-    if (h == my_.history.holdings.end()) continue;
-    const position_t next = my_.surely_held(h->second) + 1;
+    const holding* h = my_.find_holding(m.seat);
+    if (h == nullptr) continue;
+    const position_t next = my_.surely_held(*h) + 1;
     if (next >= my_.log.start()) first = std::min(first, next);
   }
   return first;
@@ -133,9 +129,8 @@ position_t trimming::missed_from() const {
   position_t first = my_.log.end() + 1;
   for (const member& m : my_.views.newest->members) {
     if (m.seat == my_.self || m.arbitrator) continue;
-    const auto h = my_.history.holdings.find(m.seat);
-    first =
-        std::min(first, h == my_.history.holdings.end() ? my_.log.start() : my_.surely_held(h->second) + 1);
+    const holding* h = my_.find_holding(m.seat);
+    first = std::min(first, h == nullptr ? my_.log.start() : my_.surely_held(*h) + 1);
   }
   return first;
 }

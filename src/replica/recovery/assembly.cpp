@@ -4,6 +4,7 @@
 
 #include "base/format.hpp"
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 
 namespace hauberk::replica {
 
@@ -25,7 +26,7 @@ bool is_kin(const view& a, const view& b) {
 
 /// Once, though two views need it.
 void add(std::vector<std::string_view>& names, std::string_view name) {
-  if (std::ranges::find(names, name) == names.end()) names.push_back(name);
+  if (!contains(names, name)) names.push_back(name);
 }
 
 }  // namespace
@@ -33,7 +34,7 @@ void add(std::vector<std::string_view>& names, std::string_view name) {
 // A node without a state file uses the newest view that has its name.
 assembly::assembly(std::vector<one> all, view_ptr mine, std::string_view name)
     : all_(std::move(all)), mine_(std::move(mine)) {
-  std::sort(all_.begin(), all_.end(), [](const one& a, const one& b) { return a.process < b.process; });
+  std::ranges::sort(all_, {}, &one::process);
   view_ptr group = mine_;
   for (const bool is_named : {true, false}) {
     for (const one& c : mine_ || (!is_named && group) ? std::vector<one>() : all_) {
@@ -53,9 +54,8 @@ assembly::assembly(std::vector<one> all, view_ptr mine, std::string_view name)
 
 // Their view numbers and positions mean something else.
 void assembly::set_rivals_aside(const view_ptr& group) {
-  const auto teller =
-      std::ranges::find_if(all_, [&](const one& c) { return c.said->known.newest() == group; });
-  if (teller == all_.end()) return;
+  const one* teller = find_where(all_, [&](const one& c) { return c.said->known.newest() == group; });
+  if (teller == nullptr) return;
   const record& line = teller->said->known;
   const auto rival = std::stable_partition(all_.begin(), all_.end(), [&](const one& c) {
     const record& other = c.said->known;
@@ -94,9 +94,8 @@ std::string compare_lines(const std::vector<assembly::one>& theirs, std::vector<
                 ? ""
                 : fmt::format(", and was last bootstrapped at position {}", launches.back().behind));
   };
-  std::erase_if(all, [&](const assembly::one& c) {
-    return std::ranges::count(theirs, c.process, &assembly::one::process) != 0;
-  });
+  std::erase_if(all,
+                [&](const assembly::one& c) { return contains(theirs, c.process, &assembly::one::process); });
   return describe(theirs) + describe(all) + ". Keep the version that clients have used last";
 }
 
@@ -128,7 +127,7 @@ bool assembly::is_launched_beyond_fork(const one& c) const {
   const launch& last = its.line.launches.back();
   const bool has_own_data = c.said->recovered.position > last.behind && !base_->continues(c.said->recovered);
   const bool is_overruled = base_->number >= its.newest()->number + forced_step / 2;
-  return has_own_data && !is_overruled && std::ranges::find(known, last) == known.end();
+  return has_own_data && !is_overruled && !contains(known, last);
 }
 
 std::vector<launch> assembly::launches() const {
@@ -175,7 +174,6 @@ bool assembly::find_base() {
     need(*v);
   }
   need_data();
-  founder_ = choose_founder(present(), *base_);
   find_newest_data();
   candidates_ = {base_};
   for (const one& c : all_) {
@@ -183,10 +181,6 @@ bool assembly::find_base() {
     if (v && v->number > base_->number) candidates_.push_back(v);
   }
   return true;
-}
-
-view_ptr assembly::perhaps_committed() const {
-  return undecided_ != nullptr && undecided_->pending->number > base_->number ? undecided_->pending : nullptr;
 }
 
 bool assembly::needs(std::string_view name) const {
@@ -198,12 +192,12 @@ std::string assembly::missing(reader of) const {
   for (const needed& each : needed_) {
     if (find(each.who.seat) != nullptr || !each.bereft.is_nil()) continue;
     const bool is_here = find_bereft(each.who, *base_) != nullptr;
-    const bool is_rival = std::ranges::find(rivals_, each.who.name, &one::name) != rivals_.end();
+    const bool is_rival = contains(rivals_, each.who.name, &one::name);
     const auto has_unknown_data = [&](const one& c) {
       return c.name == each.who.name && !base_->goes_on_from(c.said->recovered.history);
     };
     auto& absent = std::ranges::any_of(all_, has_unknown_data) ? elsewhere : away;
-    auto& other = is_rival ? rivals : find_stray(each.who.name) != nullptr ? strays : absent;
+    auto& other = is_rival ? rivals : contains(strays_, each.who.name, &one::name) ? strays : absent;
     add(is_here ? bereft : other, each.who.name);
   }
   std::vector<std::string> reasons;
@@ -234,7 +228,6 @@ std::vector<assembly::one> assembly::present() const {
   for (const one& c : all_) {
     if (is_needed(c)) made.push_back(c);
   }
-  std::sort(made.begin(), made.end(), [](const one& a, const one& b) { return a.process < b.process; });
   return made;
 }
 
@@ -263,16 +256,12 @@ std::vector<assembly::one> assembly::left_out() const {
 }
 
 bool assembly::is_of(const one& c, const seat_id& seat) {
-  const auto& seats = c.said->known.seats;
-  return c.process == seat.process || std::any_of(seats.begin(), seats.end(), [&](const seat_id& mine) {
-           return mine.process == seat.process;
-         });
+  return c.process == seat.process || contains(c.said->known.seats, seat.process, &seat_id::process);
 }
 
 bool assembly::is_needed(const one& c) const {
-  if (std::ranges::find(outsiders_, c.process) != outsiders_.end()) return true;
-  return std::any_of(needed_.begin(), needed_.end(),
-                     [&](const needed& each) { return is_of(c, each.who.seat) || c.process == each.bereft; });
+  const auto is_it = [&](const needed& each) { return is_of(c, each.who.seat) || c.process == each.bereft; };
+  return contains(outsiders_, c.process) || std::ranges::any_of(needed_, is_it);
 }
 
 position_t assembly::brings(const one& c) const {
@@ -280,22 +269,15 @@ position_t assembly::brings(const one& c) const {
 }
 
 const assembly::one* assembly::find(const seat_id& seat) const {
-  const auto at = std::find_if(all_.begin(), all_.end(), [&](const one& c) { return is_of(c, seat); });
-  return at == all_.end() ? nullptr : &*at;
+  return find_where(all_, [&](const one& c) { return is_of(c, seat); });
 }
 
 // A process that came back under the name of this member, is in no group and has no state file. Its
 // application has no state of a history that went on elsewhere either.
 const assembly::one* assembly::find_bereft(const member& m, const view& v) const {
-  const auto at = std::find_if(all_.begin(), all_.end(), [&](const one& c) {
+  return find_where(all_, [&](const one& c) {
     return c.name == m.name && is_bereft(*c.said) && v.goes_on_from(c.said->recovered.history);
   });
-  return at == all_.end() ? nullptr : &*at;
-}
-
-const assembly::one* assembly::find_stray(const std::string& name) const {
-  const auto at = std::find_if(strays_.begin(), strays_.end(), [&](const one& c) { return c.name == name; });
-  return at == strays_.end() ? nullptr : &*at;
 }
 
 // A member without weight is not needed. Nothing rests on it, and a newcomer may have died before it had a
@@ -309,7 +291,8 @@ void assembly::need(const view& v) {
     if (m.weight == 0) continue;
     const bool is_unheard = is_known_to_most && find(m.seat) == nullptr;
     const one* bereft = is_unheard ? find_bereft(m, v) : nullptr;
-    if (is_unheard && bereft == nullptr && find_stray(m.name) != nullptr) continue;  // it founds nothing here
+    const bool is_stray = bereft == nullptr && contains(strays_, m.name, &one::name);
+    if (is_unheard && is_stray) continue;  // it founds nothing here
     needed_.push_back({m, bereft == nullptr ? uuid{} : bereft->process});
   }
 }
@@ -389,21 +372,21 @@ bool assembly::is_barred_by_the_living(const view& v) const {
   return is_barred && 2 * free <= v.total_weight();
 }
 
-reform_plan plan_of(const assembly& those) {
-  reform_plan plan;
-  const auto present = those.present();
-  plan.base = those.base();
-  plan.launches = those.launches();
-  plan.policies = those.candidates();
-  plan.perhaps_committed = those.perhaps_committed();
-  plan.leader = those.founder();
-  plan.is_outsider = those.is_founder_outsider();
-  for (const auto& [process, name, said] : present) {
-    plan.upon.push_back({process, said->version});
-    plan.number = std::max(plan.number, said->number_max);
-    plan.epoch = std::max(plan.epoch, said->epoch_max);
+reform_plan assembly::plan() const {
+  reform_plan made;
+  made.base = base_;
+  made.launches = launches();
+  made.policies = candidates_;
+  if (undecided_ != nullptr && undecided_->pending->number > base_->number)
+    made.perhaps_committed = undecided_->pending;
+  made.leader = founder_;
+  made.is_outsider = is_founder_outsider_;
+  for (const auto& [process, name, said] : present()) {
+    made.upon.push_back({process, said->version});
+    made.number = std::max(made.number, said->number_max);
+    made.epoch = std::max(made.epoch, said->epoch_max);
   }
-  return plan;
+  return made;
 }
 
 }  // namespace hauberk::replica

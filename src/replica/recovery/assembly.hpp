@@ -63,12 +63,8 @@ class assembly {
   /// Nodes of another line of this history could re-form theirs as well, or have begun it from a backup of
   /// `mine`. For people; empty if neither.
   [[nodiscard]] std::string rivalry(const record& mine) const;
-  /// Of the base, as far as they are known.
-  [[nodiscard]] std::vector<launch> launches() const;
   /// The node that founds, once nothing is missing.
   [[nodiscard]] const uuid& founder() const { return founder_; }
-  /// It is not needed for the view, and founds because it has the newest data.
-  [[nodiscard]] bool is_founder_outsider() const { return is_founder_outsider_; }
   /// Whose claim has the base; empty when `mine` is as new.
   [[nodiscard]] std::string_view told_by() const;
   /// The claims of those who are needed, sorted by process.
@@ -81,10 +77,9 @@ class assembly {
   /// No quorum of the views that count can ever come back by itself.
   [[nodiscard]] bool is_dead() const { return dead_; }
   [[nodiscard]] const view_ptr& base() const { return base_; }
-  /// A view beyond the base that may have committed; null if there is none.
-  [[nodiscard]] view_ptr perhaps_committed() const;
-  /// The base, and those held beyond it: a policy that one of them activated may be in force somewhere.
-  [[nodiscard]] const std::vector<view_ptr>& candidates() const { return candidates_; }
+  /// The plan for the nodes that are present. Each of them computes the same; the founder adds what only it
+  /// needs.
+  [[nodiscard]] reform_plan plan() const;
   /// What its application recovered, as far as the history that is to go on shares it.
   [[nodiscard]] position_t brings(const one& c) const;
 
@@ -97,11 +92,12 @@ class assembly {
     uuid bereft;  ///< the process that came back under its name without a state file, where that will do
   };
 
+  /// Of the base, as far as they are known.
+  [[nodiscard]] std::vector<launch> launches() const;
   static bool is_of(const one& c, const seat_id& seat);
   [[nodiscard]] bool is_needed(const one& c) const;
   [[nodiscard]] const one* find(const seat_id& seat) const;
   [[nodiscard]] const one* find_bereft(const member& m, const view& v) const;
-  [[nodiscard]] const one* find_stray(const std::string& name) const;
   void set_rivals_aside(const view_ptr& group);
   [[nodiscard]] bool is_launched_beyond_fork(const one& c) const;
   void void_restored_files();
@@ -124,13 +120,14 @@ class assembly {
   std::vector<one> rivals_;        ///< of this group, and of another line of its history
   std::list<claim> voided_;        ///< claims without their files: `all_` points to these
   view_ptr mine_, base_;
+  /// The base, and those held beyond it: a policy that one of them activated may be in force somewhere.
   std::vector<view_ptr> candidates_;
   const record* undecided_ = nullptr;  ///< its pending view may have committed
   std::vector<needed> needed_;
   std::vector<std::string> weightless_;  ///< members with data that the views have beside those
   std::vector<uuid> outsiders_;          ///< needed although no view gives them weight
   uuid founder_;
-  bool is_founder_outsider_ = false;
+  bool is_founder_outsider_ = false;  ///< it is not needed for the view, but has the newest data
   std::string missing_data_;
   bool dead_ = false;
 };
@@ -145,13 +142,6 @@ inline constexpr const char* nobody_has_position = "no node in reach has data wi
 [[nodiscard]] std::string compare_lines(const std::vector<assembly::one>& theirs,
                                         std::vector<assembly::one> all);
 
-/// The plan for the nodes that are present. Each of them computes the same; the founder adds what only it
-/// needs.
-[[nodiscard]] reform_plan plan_of(const assembly& those);
-
-/// Those who count found; others, who are leaving or only look on, when there is nobody else, or when they
-/// have what would be lost.
-[[nodiscard]] uuid choose_founder(const std::vector<assembly::one>& present, const view& base);
 /// Where the new history parts from the old one, when this living member founds it.
 [[nodiscard]] position_t fork_of(const std::vector<assembly::one>& present, const claim& founder);
 

@@ -53,21 +53,21 @@ claim claims::make() const {
                                                        : my_.identity.weight;  // that is: rather not me
   // If the file does not know the history of the application's state, that state came from a group that had
   // gone on without this member, perhaps by force. What the file says is over then.
-  const bool is_over = my_.is_joiner() && !recorder_.known().is_empty() &&
-                       !recorder_.known().newest()->goes_on_from(joining_.recovered().history);
-  if (!is_over) c.known = recorder_.known();
-  if (c.known.given_up) c.known = {};
+  const record& known = recorder_.known();
+  const bool is_over =
+      my_.is_joiner() && !known.is_empty() && !known.newest()->goes_on_from(joining_.recovered().history);
+  if (!is_over && !known.given_up) c.known = known;
   c.known.rivals.clear();
-  c.number_max = std::max(recorder_.known().is_empty() ? 0 : recorder_.known().newest()->number,
+  c.number_max = std::max(known.is_empty() ? 0 : known.newest()->number,
                           my_.views.newest ? my_.views.newest->number : 0);
-  c.epoch_max = std::max(recorder_.known().epoch, my_.epoch());
+  c.epoch_max = std::max(known.epoch, my_.epoch());
   add_file(c);
   if (my_.is_joiner() && !c.known.is_empty() && !c.known.has(my_.self)) c.left_with = my_.identity.left_with;
-  if (my_.is_joiner() && recorder_.known().is_empty()) c.last_filed = my_.identity.last_filed;
+  if (my_.is_joiner() && known.is_empty()) c.last_filed = my_.identity.last_filed;
   // What an arbitrator ordered in an earlier seat is no state from which others could continue.
   if (my_.is_joiner()) {
     if (!my_.identity.arbitrator && !joining_.is_given_up()) c.recovered = reach();
-  } else if (my_.seat.is_admitted && recorder_.known().seat() == my_.self) {
+  } else if (my_.seat.is_admitted && known.seat() == my_.self) {
     c.is_alive = true;
     if (my_.identity.arbitrator) return c;  // it has nothing to found upon
     c.held_epoch = my_.log.epoch_at(my_.progress.held());

@@ -9,6 +9,7 @@
 
 #include "base/format.hpp"
 #include "base/limits.hpp"
+#include "replica/lookup.hpp"
 #include "replica/recovery/assembly.hpp"
 
 namespace hauberk::replica {
@@ -18,8 +19,7 @@ namespace {
 bool is_placed(const claim& c) { return c.is_alive || !c.recovered.history.is_nil(); }
 
 const assembly::one* find_process(const std::vector<assembly::one>& among, const uuid& process) {
-  const auto at = std::ranges::find(among, process, &assembly::one::process);
-  return at == among.end() ? nullptr : &*at;
+  return find_by(among, process, &assembly::one::process);
 }
 
 /// The node that has most, among those with weight, or with `weighted` false among those without.
@@ -81,6 +81,15 @@ best most_advanced(const std::vector<assembly::one>& present, const view& base, 
   return is_live ? live : cold;
 }
 
+/// Those who count found; others, who are leaving or only look on, when there is nobody else, or when they
+/// have what would be lost.
+uuid choose_founder(const std::vector<assembly::one>& present, const view& base) {
+  const best first = most_advanced(present, base, true), rather_not = most_advanced(present, base, false);
+  if (first.said == nullptr) return rather_not.process;
+  const position_t has = first.said->is_alive ? surely_shared(present, base, *first.said) : first.sure;
+  return rather_not.said != nullptr && rather_not.sure > has ? rather_not.process : first.process;
+}
+
 }  // namespace
 
 // A live founder continues with all that it holds, unless there was a later epoch. Then it gives up its last
@@ -91,15 +100,9 @@ position_t fork_of(const std::vector<assembly::one>& present, const claim& found
   return is_tail_over ? founder.committed : founder.held;
 }
 
-uuid choose_founder(const std::vector<assembly::one>& present, const view& base) {
-  const best first = most_advanced(present, base, true), rather_not = most_advanced(present, base, false);
-  if (first.said == nullptr) return rather_not.process;
-  const position_t has = first.said->is_alive ? surely_shared(present, base, *first.said) : first.sure;
-  return rather_not.said != nullptr && rather_not.sure > has ? rather_not.process : first.process;
-}
-
 void assembly::find_newest_data() {
   const std::vector<one> insiders = present();
+  founder_ = choose_founder(insiders, *base_);
   const one* first = find_process(insiders, founder_);
   if (first == nullptr || std::ranges::none_of(all_, [](const one& c) { return c.said->needs_copy; })) return;
   const position_t from = first->said->is_alive ? fork_of(insiders, *first->said) : has(*first);
@@ -164,7 +167,7 @@ std::string assembly::find_missing_data(const std::vector<one>& insiders, positi
   const auto await = [&](std::string_view name, const std::string& why) {
     if (!seen.insert(name).second) return;
     const one* back = find_named(name);
-    if (back == nullptr && find_stray(std::string(name)) == nullptr) {
+    if (back == nullptr && !contains(strays_, name, &one::name)) {
       say(std::string(name) + " is not back yet, and " + why + if_renamed);
     } else if (back != nullptr && back->said->has_unplaced_state) {
       say(needs_position(name));
@@ -239,10 +242,9 @@ std::string assembly::absent(std::vector<std::string> names) const {
 
 // With or without its file. But not with the state of a history that went on elsewhere.
 const assembly::one* assembly::find_named(std::string_view name) const {
-  const auto at = std::ranges::find_if(all_, [&](const one& c) {
+  return find_where(all_, [&](const one& c) {
     return c.name == name && (!is_bereft(*c.said) || base_->goes_on_from(c.said->recovered.history));
   });
-  return at == all_.end() ? nullptr : &*at;
 }
 
 // What it could found the group with, whatever the others hold. Data beyond a fork have all before that.

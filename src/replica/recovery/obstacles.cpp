@@ -18,10 +18,10 @@ std::string obstacle_to_force(const member_state& my) {
            " members; force is only for members that have lost the quorum";
   if (me->catching_up) return "this member has not caught up with its group: choose one that has";
   for (const member& m : my.views.newest->members) {
-    const auto h = my.history.holdings.find(m.seat);
+    const holding* h = my.find_holding(m.seat);
     // An arbitrator cannot be forced, and what it has of a newer epoch cannot be fetched without a leader.
     if (m.seat == my.self || m.arbitrator || my.is_suspected(m.seat)) continue;
-    const position_t there = h == my.history.holdings.end() ? 0 : h->second.committed;
+    const position_t there = h == nullptr ? 0 : h->committed;
     if (there > my.committed())
       return m.name + " is in reach and has position " + std::to_string(there) + ", this member only " +
              std::to_string(my.committed()) + ": force that member instead, and this one follows";
@@ -40,9 +40,8 @@ std::string obstacle_to_half(const member_state& my) {
     if (one.seat == my.self) is_before = false;
     if (one.seat != my.self && my.is_suspected(one.seat)) continue;
     in_reach += one.weight;
-    const auto holding = my.history.holdings.find(one.seat);
-    const bool has_as_much =
-        holding != my.history.holdings.end() && holding->second.committed >= my.committed();
+    const holding* h = my.find_holding(one.seat);
+    const bool has_as_much = h != nullptr && h->committed >= my.committed();
     if (is_before && one.is_weighted_data() && has_as_much && ahead.empty()) ahead = one.name;
   }
   const std::uint32_t total = my.views.newest->total_weight();
@@ -61,6 +60,12 @@ std::string last_resort_at(const member_state& my) {
   return last_resort(of) +
          ". A service cannot be forced at a node without a state. If no node has one, restore a backup, or " +
          words_for(advice::forget_all, of) + (has_whole_history ? how_to_replay : "");
+}
+
+std::string way_without_others(const member_state& my) {
+  const advice way = my.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
+  return ". To begin without them, " + words_for(way, my.identity.log_reader) +
+         ". If its files are a backup, that loses the newer commits of the other nodes";
 }
 
 std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,

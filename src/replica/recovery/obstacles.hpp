@@ -17,6 +17,8 @@ inline constexpr std::string_view keeps_nothing =
 [[nodiscard]] std::string obstacle_to_half(const member_state& my);
 /// `last_resort`, and what is left to a service that has lost its state, which refuses force (START 7).
 [[nodiscard]] std::string last_resort_at(const member_state& my);
+/// The sentences that end the line of a node that was the last to stop, and waits for former members.
+[[nodiscard]] std::string way_without_others(const member_state& my);
 
 /// What to do when a gap fits no window: who lacks what, who could give its state, and how to avoid it.
 [[nodiscard]] std::string transfer_words(const std::string& who, position_t upto, const std::string& donor,

@@ -131,20 +131,18 @@ void recorder::forget_pending(const epoch_start& m) {
     if (b.first <= known_.pending_at) there = b.epoch;
   }
   const bool is_there = known_.pending_at <= m.log_end && (there == 0 || there == known_.pending_epoch);
-  if (is_there) return;
+  if (!is_there) drop_pending();
+}
+
+void recorder::forget_cut() {
+  if (newest_at_ != 0 && known_.pending && known_.pending_at > my_.log.end()) drop_pending();
+}
+
+void recorder::drop_pending() {
   known_.pending = nullptr;
   known_.pending_epoch = 0;
   known_.pending_at = 0;
   if (newest_at_ != 0) newest_at_ = std::max<position_t>(my_.views.newest_at, 1);
-  save({.held = my_.progress.held() + 1});
-}
-
-void recorder::forget_cut() {
-  if (newest_at_ == 0 || !known_.pending || known_.pending_at <= my_.log.end()) return;
-  known_.pending = nullptr;
-  known_.pending_epoch = 0;
-  known_.pending_at = 0;
-  newest_at_ = std::max<position_t>(my_.views.newest_at, 1);
   save({.held = my_.progress.held() + 1});
 }
 
@@ -185,11 +183,8 @@ void recorder::amend(bool is_awaited) {
 }
 
 // The first record in an epoch also records that epoch, whatever it is written for.
-void recorder::save(const secrets& until_then, bool is_awaited) {
-  write made{++newest_, my_.self, until_then};
-  if (writes_.empty()) disk_.busy_since = my_.now;
-  if (known_.epoch != my_.matched())
-    made.until_then.held = std::min(until_then.held, my_.progress.held() + 1);
+void recorder::save(secrets until_then, bool is_awaited) {
+  if (known_.epoch != my_.matched()) until_then.held = std::min(until_then.held, my_.progress.held() + 1);
   known_.epoch = my_.matched();
   known_.seats = {my_.self};
   for (const seat_id& seat : past_seats_) {
@@ -199,9 +194,9 @@ void recorder::save(const secrets& until_then, bool is_awaited) {
     if (is_named && seat != my_.self && known_.seats.size() < base::limits::record_seats_max)
       known_.seats.push_back(seat);
   }
-  note_secrets(made.until_then);
-  writes_.push_back(made);
-  out_.emit(persist{known_, newest_, is_awaited});
+  note_secrets(until_then);
+  amend(is_awaited);
+  writes_.back() = {newest_, my_.self, until_then};
 }
 
 }  // namespace hauberk::replica

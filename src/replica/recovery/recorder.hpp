@@ -63,9 +63,10 @@ class recorder {
     position_t committed = never;  ///< that this is committed, or anything behind it
   };
   static constexpr position_t never = std::numeric_limits<position_t>::max();
-  void save(const secrets& until_then, bool is_awaited = false);
+  void save(secrets until_then, bool is_awaited = false);
   /// Writes the record with its seats and its epoch as they are.
   void amend(bool is_awaited = false);
+  void drop_pending();
   void note_departures(position_t at);
   void keep(departure what);
   [[nodiscard]] view_ptr view_before(position_t at) const;

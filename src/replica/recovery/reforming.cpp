@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "replica/lookup.hpp"
 #include "replica/recovery/obstacles.hpp"
 
 namespace hauberk::replica {
@@ -133,46 +134,18 @@ std::optional<reform_plan> reforming::make_plan() {
     return std::nullopt;
   }
   const auto present = those.present();
-  const bool is_mine = std::any_of(present.begin(), present.end(),
-                                   [&](const auto& c) { return c.process == my_.self.process; });
+  const bool is_mine = contains(present, my_.self.process, &assembly::one::process);
   if (!those.is_dead()) return std::nullopt;
   if (const auto left_out = those.left_out(); !left_out.empty()) {
     reform_plan plan;
-    plan.is_left_out =
-        std::ranges::find(left_out, my_.self.process, &assembly::one::process) != left_out.end();
+    plan.is_left_out = contains(left_out, my_.self.process, &assembly::one::process);
     if (plan.is_left_out) return plan;
     out_.say_late(waits + std::string(left_out.front().name) +
                   " has newer data, and does not know that the group has removed it: restart it");
     return std::nullopt;
   }
-  if (const std::string why =
-          those.missing_data().empty() ? those.rivalry(claims_.mine().known) : those.missing_data();
-      !why.empty()) {
-    out_.say_often(waits + why + last_resort_at(my_));
-    return std::nullopt;
-  }
-  if (const std::string why = obstacle_to_founding(those); !why.empty()) {
+  if (const std::string why = obstacle(those); !why.empty()) {
     out_.say_often(waits + why);
-    return std::nullopt;
-  }
-  if (const std::string why = obstacle_to_following(those); !why.empty()) {
-    out_.say_often(waits + why);
-    return std::nullopt;
-  }
-  if (const std::string why = those.lost_data().empty() ? those.later_run() : those.lost_data();
-      !why.empty()) {
-    out_.say_often(waits + why + last_resort_at(my_));
-    return std::nullopt;
-  }
-  // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
-  const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
-                            those.base()->members.size() == 1 && those.founder() == my_.self.process;
-  if (const std::string names = is_unchecked ? those.absent(witnesses_of(*those.base())) : "";
-      !names.empty()) {
-    const advice way = my_.identity.may_bootstrap ? advice::bootstrap_here : advice::force_waiting;
-    out_.say_often(waits + "this node was the last to stop, and these are not back yet: " + names +
-                   ". To begin without them, " + words_for(way, my_.identity.log_reader) +
-                   ". If its files are a backup, that loses the newer commits of the other nodes");
     return std::nullopt;
   }
   bring_own();
@@ -189,14 +162,13 @@ std::optional<reform_plan> reforming::make_plan() {
       return std::nullopt;
     }
     if (a.process == my_.self.process) continue;
-    const auto& links = my_.peers.at(a.process).links;
     for (const auto& b : present) {
-      if (a.process == b.process || std::find(links.begin(), links.end(), b.process) != links.end()) continue;
+      if (a.process == b.process || contains(my_.peers.at(a.process).links, b.process)) continue;
       out_.say_once(waits + "no link between " + std::string(a.name) + " and " + std::string(b.name));
       return std::nullopt;
     }
   }
-  reform_plan plan = plan_of(those);
+  reform_plan plan = those.plan();
   if (plan.leader != my_.self.process) return plan;
   if (!claims_.mine().is_alive || plan.is_outsider) {
     plan.fork = my_.committed();
@@ -231,6 +203,22 @@ std::vector<std::string> reforming::witnesses_of(const view& last) const {
   const bool has_folder_of_other = std::ranges::count(names, my_.identity.name) != 0;
   if (has_folder_of_other) names.push_back(last.members.front().name);
   return names;
+}
+
+// With all the nodes that the view needs.
+std::string reforming::obstacle(const assembly& those) const {
+  if (!those.missing_data().empty()) return those.missing_data() + last_resort_at(my_);
+  if (std::string why = those.rivalry(claims_.mine().known); !why.empty()) return why + last_resort_at(my_);
+  if (std::string why = obstacle_to_founding(those); !why.empty()) return why;
+  if (std::string why = obstacle_to_following(those); !why.empty()) return why;
+  if (std::string why = those.lost_data(); !why.empty()) return why + last_resort_at(my_);
+  if (std::string why = those.later_run(); !why.empty()) return why + last_resort_at(my_);
+  // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
+  const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
+                            those.base()->members.size() == 1 && those.founder() == my_.self.process;
+  const std::string names = is_unchecked ? those.absent(witnesses_of(*those.base())) : "";
+  if (names.empty()) return {};
+  return "this node was the last to stop, and these are not back yet: " + names + way_without_others(my_);
 }
 
 // What only this node knows, and so no claim says.
@@ -306,7 +294,7 @@ result<reform_plan> reforming::force_plan() {
   assembly those = claims_.gather(mine);
   if (!mine.is_open || !those.find_base())
     return refused("this node has only just started: try again in a moment");
-  reform_plan plan = plan_of(those);
+  reform_plan plan = those.plan();
   const position_t recovered = plan.base->shares(claims_.reach());
   const uuid better = plan.leader == my_.self.process ? those.beyond(recovered).first : plan.leader;
   if (const peer* p = my_.find_peer(better))

@@ -59,6 +59,7 @@ class reforming {
   /// Who can tell whether the group has gone on since this node stopped as the only member of `last`.
   [[nodiscard]] std::vector<std::string> witnesses_of(const view& last) const;
   /// For people; empty if there is none.
+  [[nodiscard]] std::string obstacle(const assembly& those) const;
   [[nodiscard]] std::string obstacle_to_founding(const assembly& those) const;
   [[nodiscard]] std::string obstacle_to_following(const assembly& those) const;
   [[nodiscard]] position_t state_of_group(const reform_plan& plan) const;

@@ -19,14 +19,9 @@ std::uint64_t memory_of(const view& what) {
 
 }  // namespace
 
-void log::reset(position_t start, epoch_t base_epoch) {
+void log::reset(position_t start) {
   *this = log(large_bytes_);
   start_ = start;
-  base_epoch_ = base_epoch;
-}
-
-void log::know_base(epoch_t epoch) {
-  if (entries_.empty() && base_epoch_ == 0) base_epoch_ = epoch;
 }
 
 epoch_t log::epoch_at(position_t at) const {
@@ -46,10 +41,7 @@ std::uint64_t log::large_from(position_t first) const {
 }
 
 void log::append_view(epoch_t epoch, view_ptr what) {
-  entry made;
-  made.epoch = epoch;
-  made.what = kind::view;
-  append(std::move(made));
+  append({epoch, 0, {}, 0, kind::view, false});
   view_bytes_ += memory_of(*what);
   views_.emplace(end(), std::move(what));
 }
@@ -63,10 +55,7 @@ std::uint64_t log::memory_at(position_t at) const {
 }
 
 void log::append_noop(epoch_t epoch, std::vector<seat_id> dead) {
-  entry made;
-  made.epoch = epoch;
-  made.what = kind::noop;
-  append(std::move(made));
+  append({epoch, 0, {}, 0, kind::noop, false});
   noops_.emplace(end(), std::move(dead));
 }
 

@@ -35,11 +35,10 @@ class log {
   /// Payloads above `large_bytes` are kept account of: `large_from`.
   explicit log(std::uint64_t large_bytes = ~std::uint64_t{0}) : large_bytes_(large_bytes) {}
 
-  /// Empty, the next position being `start`; the entry before it was made in `base_epoch` (0 = not known).
-  void reset(position_t start, epoch_t base_epoch);
-  /// Says in which epoch the entry before an empty log was made, for a log that began without knowing.
-  void know_base(epoch_t epoch);
-  /// The same, whatever it has known; 0 = not known. It does nothing if the log has entries.
+  /// Empty, the next position being `start`.
+  void reset(position_t start);
+  /// Says in which epoch the entry before an empty log was made; 0 = not known. It does nothing if the log
+  /// has entries.
   void set_base(epoch_t epoch) {
     if (entries_.empty()) base_epoch_ = epoch;
   }

@@ -7,10 +7,8 @@
 
 namespace hauberk::replica {
 
-void log_writer::restart(position_t position) { restart_with_noops(position, 0, 0); }
-
-void log_writer::restart_with_noops(position_t position, position_t count, epoch_t epoch) {
-  own_.log.reset(position - count + 1, 0);
+void log_writer::restart(position_t position, position_t noops, epoch_t epoch) {
+  own_.log.reset(position - noops + 1);
   while (own_.log.end() < position) own_.log.append_noop(epoch, {});
   own_.progress.restart(position);
   own_.last_message = own_.retired = own_.retired_bytes = 0;
@@ -64,8 +62,8 @@ void log_writer::append_view(epoch_t epoch, view_ptr what) {
   for (const member& m : my_.views.newest->members) {
     sender& s = senders_.of(m.seat);
     s.ordered = std::max(s.ordered, m.last);
-    const auto h = my_.history.holdings.find(m.seat);  // what it said before it was known
-    if (h != my_.history.holdings.end() && h->second.epoch <= my_.matched()) commit_upto(h->second.committed);
+    const holding* h = my_.find_holding(m.seat);  // what it said before it was known
+    if (h != nullptr && h->epoch <= my_.matched()) commit_upto(h->committed);
   }
 }
 
@@ -103,7 +101,7 @@ void log_writer::note_matched(const epoch_start& m) {
   for (const boundary& b : m.boundaries) {
     if (b.first <= my_.log.end()) base = b.epoch;
   }
-  own_.log.know_base(base);
+  if (my_.log.epoch_at(my_.log.end()) == 0) set_base(base);
   if (!my_.views.committed) set_durable(m.is_durable);
   own_.epoch_dead.clear();
   if (my_.log.end() < my_.log.start()) return;

@@ -15,10 +15,8 @@ class log_writer {
   log_writer(const member_state& my, log_state& own, senders& senders)
       : my_(my), own_(own), senders_(senders) {}
 
-  /// An empty log behind what the application has.
-  void restart(position_t position);
-  /// The same, but the last `count` positions are in the log, as no-ops.
-  void restart_with_noops(position_t position, position_t count, epoch_t epoch);
+  /// A log that ends where the application is. It is empty, or has so many no-ops of that epoch.
+  void restart(position_t position, position_t noops = 0, epoch_t epoch = 0);
   /// Drops all that it has, and goes on at `start`.
   void skip_to(position_t start);
   /// See `log::set_base`.

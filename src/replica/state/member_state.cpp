@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "replica/lookup.hpp"
+
 namespace hauberk::replica {
 
 bool member_state::is_in_newest(const seat_id& whose) const {
@@ -12,13 +14,15 @@ bool member_state::is_in_current_views(const seat_id& whose) const {
   return is_in_newest(whose) || (views.committed && views.committed->find(whose) != nullptr);
 }
 
-bool member_state::is_parting(const view& v, const seat_id& whose) {
-  const auto is_it = [&](const member& m) { return m.seat == whose; };
-  return std::any_of(v.left.begin(), v.left.end(), is_it) ||
-         std::any_of(v.evicted.begin(), v.evicted.end(), is_it);
+const member* member_state::find_member(const uuid& process) const {
+  const member* found = views.newest ? views.newest->find_process(process) : nullptr;
+  return found == nullptr && views.committed ? views.committed->find_process(process) : found;
 }
 
-// The newest view up to what is known to be committed, also when that was not acted on yet.
+bool member_state::is_parting(const view& v, const seat_id& whose) {
+  return contains(v.left, whose, &member::seat) || contains(v.evicted, whose, &member::seat);
+}
+
 view_ptr member_state::committed_view() const {
   const auto next = log.views().upper_bound(committed());
   if (next == log.views().begin() || std::prev(next)->first <= views.committed_at) return views.committed;
@@ -45,15 +49,13 @@ bool member_state::wins(const std::vector<seat_id>& who, const std::vector<seat_
 // Its own working links, as its beats tell, make a quorum.
 bool member_state::is_linked_with_quorum(const member& m) const {
   std::vector<seat_id> near{m.seat};
-  const auto at = peers.find(m.seat.process);
+  const peer* from = find_peer(m.seat.process);
   for (const view_ptr& v : {views.committed, views.newest}) {
     for (const member& other : v->members) {
-      const auto to = peers.find(other.seat.process);
-      const bool is_near =
-          m.seat == self ? to != peers.end() && is_direct(to->second)
-                         : at != peers.end() && std::ranges::find(at->second.links, other.seat.process) !=
-                                                    at->second.links.end();
-      if (is_near && std::ranges::find(near, other.seat) == near.end()) near.push_back(other.seat);
+      const peer* to = find_peer(other.seat.process);
+      const bool is_near = m.seat == self ? to != nullptr && is_direct(*to)
+                                          : from != nullptr && contains(from->links, other.seat.process);
+      if (is_near && !contains(near, other.seat)) near.push_back(other.seat);
     }
   }
   return wins(near, epoch_dead);
@@ -70,35 +72,42 @@ const peer* member_state::find_peer(const uuid& process) const {
   return at == peers.end() ? nullptr : &at->second;
 }
 
+const peer* member_state::find_seated(const seat_id& whose) const {
+  const peer* p = find_peer(whose.process);
+  return p != nullptr && p->seat == whose.number ? p : nullptr;
+}
+
+bool member_state::is_leader_in_reach() const {
+  const peer* p = leader().is_nil() ? nullptr : find_peer(leader());
+  return p != nullptr && is_reachable(*p);
+}
+
 const std::string& member_state::name_of(const seat_id& whose) const {
   static const std::string stranger = "a stranger";
   if (views.newest) {
     if (const member* m = views.newest->find(whose)) return m->name;
   }
-  const auto at = peers.find(whose.process);
-  return at == peers.end() ? stranger : at->second.name;
+  const peer* p = find_peer(whose.process);
+  return p == nullptr ? stranger : p->name;
 }
 
 bool member_state::is_suspected(const seat_id& whose) const {
   if (whose == self) return false;
-  const auto at = peers.find(whose.process);
-  if (at == peers.end() || at->second.seat != whose.number) return true;
-  const peer& p = at->second;
-  if (is_silent(p, settings.suspect_timeout) || (p.is_refused && !p.is_up)) return true;
-  return std::find(dead.begin(), dead.end(), whose) != dead.end();
+  const peer* p = find_seated(whose);
+  return p == nullptr || is_silent(*p, settings.suspect_timeout) || (p->is_refused && !p->is_up) ||
+         contains(dead, whose);
 }
 
 bool member_state::is_silent(const seat_id& whose, duration span) const {
   if (whose == self) return false;
-  const auto at = peers.find(whose.process);
-  return at == peers.end() || at->second.seat != whose.number || is_silent(at->second, span);
+  const peer* p = find_seated(whose);
+  return p == nullptr || is_silent(*p, span);
 }
 
 bool member_state::is_silent(const peer& p, duration span) const { return now - p.alive_at >= span; }
 
 bool member_state::is_proven_dead(const seat_id& whose) const {
-  return std::find(dead.begin(), dead.end(), whose) != dead.end() ||
-         std::find(epoch_dead.begin(), epoch_dead.end(), whose) != epoch_dead.end();
+  return contains(dead, whose) || contains(epoch_dead, whose);
 }
 
 std::vector<seat_id> member_state::live_seats() const {
@@ -106,9 +115,7 @@ std::vector<seat_id> member_state::live_seats() const {
   for (const view_ptr& v : {views.committed, views.newest}) {
     if (!v) continue;
     for (const member& m : v->members) {
-      if (!is_suspected(m.seat) && std::find(seats.begin(), seats.end(), m.seat) == seats.end()) {
-        seats.push_back(m.seat);
-      }
+      if (!is_suspected(m.seat) && !contains(seats, m.seat)) seats.push_back(m.seat);
     }
   }
   return seats;
@@ -118,16 +125,14 @@ std::vector<seat_id> member_state::live_seats() const {
 bool member_state::is_led_by_live() const {
   const member* led_by = views.newest && !leader().is_nil() ? views.newest->find_process(leader()) : nullptr;
   if (led_by == nullptr || is_suspected(led_by->seat)) return false;
-  const auto at = peers.find(leader());
-  return at == peers.end() || at->second.echo_epoch <= epoch();
+  const peer* p = find_peer(leader());
+  return p == nullptr || p->echo_epoch <= epoch();
 }
 
 time_point member_state::removal_gate(const seat_id& whose) const {
-  if (is_proven_dead(whose)) return time_point{};
-  const auto p = peers.find(whose.process);
-  if (p == peers.end() || p->second.seat != whose.number || p->second.last_counted_beat_at == time_point{})
-    return time_point{};
-  return p->second.last_counted_beat_at + settings.lease_max();
+  const peer* p = find_seated(whose);
+  if (is_proven_dead(whose) || p == nullptr || p->last_counted_beat_at == time_point{}) return time_point{};
+  return p->last_counted_beat_at + settings.lease_max();
 }
 
 // Every lease from a view with other members or weights must have run out, whoever granted it. The steps of a
@@ -149,12 +154,17 @@ std::vector<uuid> member_state::relayable() const {
     if (!v) continue;
     for (const auto* some : {&v->members, &v->left, &v->evicted}) {
       for (const member& m : *some) {
-        if (m.seat.process != identity.process && std::ranges::find(who, m.seat.process) == who.end())
+        if (m.seat.process != identity.process && !contains(who, m.seat.process))
           who.push_back(m.seat.process);
       }
     }
   }
   return who;
+}
+
+const holding* member_state::find_holding(const seat_id& whose) const {
+  const auto at = history.holdings.find(whose);
+  return at == history.holdings.end() ? nullptr : &at->second;
 }
 
 // If it held this in another epoch than mine, it may have had to cut what was not committed.
@@ -165,17 +175,14 @@ position_t member_state::surely_held(const holding& h) const {
 position_t member_state::held_by_holders() const {
   position_t least = std::numeric_limits<position_t>::max();
   for (const seat_id& holder : holders.seats) {
-    if (holder == self) continue;
-    const auto h = history.holdings.find(holder);
-    least = std::min(least, h != history.holdings.end() && h->second.epoch == matched() ? h->second.upto : 0);
+    if (holder != self) least = std::min(least, held_in(matched(), holder));
   }
   return least;
 }
 
-// What a member says that it holds in my epoch.
-position_t member_state::held_here(const seat_id& whose) const {
-  const auto h = history.holdings.find(whose);
-  return h != history.holdings.end() && h->second.epoch == epoch() ? h->second.upto : 0;
+position_t member_state::held_in(epoch_t which, const seat_id& whose) const {
+  const holding* h = find_holding(whose);
+  return h != nullptr && h->epoch == which ? h->upto : 0;
 }
 
 // A payload larger than a window would push itself out, and others who wait for nobody: what is counted is

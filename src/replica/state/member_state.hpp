@@ -146,6 +146,8 @@ struct member_state : role_state, log_state {
   [[nodiscard]] bool is_in_newest(const seat_id& whose) const;
   /// In the newest view of my log, or in the newest committed one.
   [[nodiscard]] bool is_in_current_views(const seat_id& whose) const;
+  /// The member of that process in one of these two, the newest first; null if there is none.
+  [[nodiscard]] const member* find_member(const uuid& process) const;
   /// `v` removes it by its own wish or by an eviction. It learns that from the log.
   [[nodiscard]] static bool is_parting(const view& v, const seat_id& whose);
   /// The newest view up to what is known to be committed, also when that was not acted on yet.
@@ -172,6 +174,9 @@ struct member_state : role_state, log_state {
 
   // ---- the others ----
   [[nodiscard]] const peer* find_peer(const uuid& process) const;
+  /// Null also if its process is known by another seat.
+  [[nodiscard]] const peer* find_seated(const seat_id& whose) const;
+  [[nodiscard]] bool is_leader_in_reach() const;
   [[nodiscard]] const std::string& name_of(const seat_id& whose) const;
   [[nodiscard]] bool is_suspected(const seat_id& whose) const;
   [[nodiscard]] bool is_silent(const seat_id& whose, duration span) const;
@@ -202,8 +207,11 @@ struct member_state : role_state, log_state {
   [[nodiscard]] std::vector<uuid> relayable() const;
 
   // ---- the log and what others hold of it ----
+  [[nodiscard]] const holding* find_holding(const seat_id& whose) const;
   [[nodiscard]] position_t surely_held(const holding& h) const;
-  [[nodiscard]] position_t held_here(const seat_id& whose) const;
+  /// What a member says that it holds in that epoch; 0 if it has spoken of another one.
+  [[nodiscard]] position_t held_in(epoch_t which, const seat_id& whose) const;
+  [[nodiscard]] position_t held_here(const seat_id& whose) const { return held_in(epoch(), whose); }
   [[nodiscard]] std::uint64_t pinned_bytes() const { return log.bytes() - retired_bytes - large_pinned(); }
   [[nodiscard]] std::uint64_t large_pinned() const;
   [[nodiscard]] std::uint64_t pooled_bytes() const;

@@ -25,6 +25,9 @@ class role_state {
   [[nodiscard]] epoch_t matched() const { return matched_; }
   /// Of `epoch`; nil when not known.
   [[nodiscard]] const uuid& leader() const { return leader_; }
+  /// It is a follower, and its log is matched with that of the leader of `epoch`.
+  [[nodiscard]] bool is_matched() const { return is_follower() && matched_ == epoch_; }
+  [[nodiscard]] bool follows(const uuid& process) const { return is_matched() && leader_ == process; }
   /// It takes part in re-forming the group, and nothing moves until that is done.
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
 

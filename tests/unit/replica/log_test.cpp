@@ -14,7 +14,8 @@ view_ptr numbered(std::uint64_t number) {
 
 TEST(log, is_empty_before_the_first_entry) {
   log l;
-  l.reset(8, 3);
+  l.reset(8);
+  l.set_base(3);
   EXPECT_EQ(l.start(), 8U);
   EXPECT_EQ(l.end(), 7U);
   EXPECT_EQ(l.epoch_at(7), 3U);
@@ -24,7 +25,7 @@ TEST(log, is_empty_before_the_first_entry) {
 
 TEST(log, knows_where_epochs_begin) {
   log l;
-  l.reset(1, 0);
+  l.reset(1);
   l.append_view(1, numbered(1));
   l.append_noop(1, {});
   l.append_message(1, 0, 1, base::buffer::copy("abc"));
@@ -37,7 +38,7 @@ TEST(log, knows_where_epochs_begin) {
 
 TEST(log, trimming_keeps_the_epoch_of_what_is_gone) {
   log l;
-  l.reset(1, 0);
+  l.reset(1);
   l.append_noop(1, {});
   l.append_noop(2, {});
   l.append_noop(2, {});
@@ -53,7 +54,8 @@ TEST(log, trimming_keeps_the_epoch_of_what_is_gone) {
 
 TEST(log, announces_nothing_from_before_its_epochs_began_anew) {
   log l;
-  l.reset(5, 8);
+  l.reset(5);
+  l.set_base(8);
   for (const epoch_t epoch : {9U, 9U, 10U}) l.append_noop(epoch, {});
   EXPECT_EQ(l.announceable_from(), 5U);
   for (const epoch_t epoch : {1U, 2U}) l.append_noop(epoch, {});
@@ -64,7 +66,7 @@ TEST(log, announces_nothing_from_before_its_epochs_began_anew) {
 
 TEST(log, accounts_for_payloads_that_come_later) {
   log l;
-  l.reset(1, 0);
+  l.reset(1);
   l.append_message(1, 0, 1);
   const std::uint64_t bare = l.bytes();
   l.fill(1, base::buffer::copy("0123456789"));
@@ -77,7 +79,7 @@ TEST(log, accounts_for_payloads_that_come_later) {
 
 TEST(log, knows_its_largest_payload_from_a_position_on) {
   log l(4);
-  l.reset(1, 0);
+  l.reset(1);
   l.append_message(1, 0, 1, base::buffer::copy("123456"));
   l.append_message(1, 0, 2, base::buffer::copy("1234"));
   l.append_message(1, 0, 3);
@@ -93,7 +95,7 @@ TEST(log, knows_its_largest_payload_from_a_position_on) {
 
 TEST(log, finds_views_and_the_dead_by_position) {
   log l;
-  l.reset(1, 0);
+  l.reset(1);
   seat_id dead;
   dead.number = 4;
   l.append_noop(1, {dead});
