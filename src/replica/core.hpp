@@ -36,7 +36,6 @@
 #include "replica/liveness/roll_call.hpp"
 #include "replica/membership/admission.hpp"
 #include "replica/membership/changes.hpp"
-#include "replica/membership/evictions.hpp"
 #include "replica/membership/joining.hpp"
 #include "replica/membership/leaving.hpp"
 #include "replica/membership/membership.hpp"
@@ -245,7 +244,6 @@ class core {
   outsiders outsiders_;
   placement placement_;
   admission admission_;
-  evictions evictions_;
   changes changes_;
   rollout rollout_;
   keeper_changes keeper_changes_;

@@ -91,7 +91,7 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
                  [&](const change_request& m) { requests_.handle(from, m); },
                  [&](const change_answer& m) { requests_.handle(from, m); },
                  [&](const evict_notice& m) { leaving_.handle(from, m); },
-                 [&](const evict_consent& m) { evictions_.handle(from, m); },
+                 [&](const evict_consent& m) { changes_.handle(from, m); },
                  [&](const policy_proof& m) { rollout_.handle(from, m); },
                  [&](const synced& m) {
                    if (my_.is_leader() && m.upto > my_.progress.released())

@@ -171,9 +171,9 @@ void core::consider_changes() {
   if (my_.is_gone() || my_.is_joiner() || !my_.in_history()) return;
   requests_.send_due();
   if (my_.is_leader()) {
-    evictions_.evict_laggards();
+    changes_.evict_laggards();
     changes_.conclude_settled();
-    evictions_.consider();
+    changes_.ask_for_consent();
   }
   rollout_.consider();
 }

@@ -65,7 +65,7 @@ void core::forget_epoch() {
   roll_call_.forget();
   requests_.forget_epoch();
   leaving_.forget_epoch();
-  evictions_.forget_epoch();
+  changes_.forget_epoch();
   rollout_.forget_epoch();
   membership_.forget_epoch();
 }

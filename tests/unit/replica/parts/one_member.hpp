@@ -158,8 +158,7 @@ class one_member : public testing::Test {
   outsiders outsiders_{my_, out_, leaving_};
   placement placement_{my_, out_, pledges_, flow_, leaving_, requests_};
   admission admission_{my_, out_, founding_, heartbeats_, requests_};
-  evictions evictions_{my_, out_, requests_, roll_call_, heartbeats_, flow_, leaving_};
-  changes changes_{my_, requests_, evictions_, leaving_, placement_};
+  changes changes_{my_, out_, requests_, roll_call_, heartbeats_, flow_, leaving_, placement_};
   rollout rollout_{my_, out_, requests_};
   keeper_changes keeper_changes_{my_, storing_, leaving_, requests_};
   membership membership_{my_,       heartbeats_, roll_call_, flow_,    admission_, changes_,       rollout_,

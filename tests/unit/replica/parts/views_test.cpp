@@ -98,14 +98,14 @@ TEST_F(leading, refuses_a_change_that_leaves_no_live_member_with_weight) {
 TEST_F(leading, evicts_with_consent) {
   const eviction what{seat_of('c'), "c", "why"};
   ask(what);
-  evictions_.consider();
+  changes_.ask_for_consent();
   EXPECT_THAT(sent<evict_notice>(), IsEmpty()) << "not before the others have answered";
   pass(1ms);
-  evictions_.consider();
+  changes_.ask_for_consent();
   EXPECT_EQ(sent<evict_notice>().size(), 1U);
-  evictions_.handle(peer_of('b'), evict_consent{my_.epoch()});
+  changes_.handle(peer_of('b'), evict_consent{my_.epoch()});
   EXPECT_FALSE(membership_.consider());
-  evictions_.handle(peer_of('c'), evict_consent{my_.epoch()});
+  changes_.handle(peer_of('c'), evict_consent{my_.epoch()});
   const view next = membership_.consider().value();
   EXPECT_EQ(names_of(next.evicted), "c");
   EXPECT_THAT(next.bans, ElementsAre(ban{"c", "b", "why"}));
@@ -113,9 +113,9 @@ TEST_F(leading, evicts_with_consent) {
 
 TEST_F(leading, evicts_without_consent_only_when_the_lease_has_run_out) {
   ask(eviction{seat_of('c'), "c", "why"});
-  evictions_.consider();
+  changes_.ask_for_consent();
   pass(1ms);
-  evictions_.consider();
+  changes_.ask_for_consent();
   pass(my_.settings.inactive_timeout);  // it beats, and does not consent
   EXPECT_FALSE(membership_.consider());
   pass(my_.settings.suspect_timeout, "c");
