@@ -44,10 +44,12 @@ std::optional<keeper_set> keeper_changes::next_step() const {
 
 // Otherwise a change to these keepers would stop a group that can go on as it is.
 bool keeper_changes::can_store(const std::vector<keeper>& keepers) const {
-  return keepers.empty() || keeper_set::is_majority(keepers, [&](const keeper& one) {
-           const member* m = my_.views.newest->find_name(one.name);
-           return m != nullptr && storing_.said_by(*m).id == one.id;
-         });
+  std::uint32_t weight = 0;
+  for (const keeper& one : keepers) {
+    const member* m = my_.views.newest->find_name(one.name);
+    if (m != nullptr && storing_.said_by(*m).id == one.id) weight += one.weight;
+  }
+  return keepers.empty() || weight >= quorum_of(keepers);
 }
 
 // Nothing rests on the keepers yet, so those that go are simply replaced.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "replica/lookup.hpp"
 #include "replica/recovery/obstacles.hpp"
@@ -105,10 +106,10 @@ bool admission::takes_its_name(candidate& c, view& next) {
     if (end == predecessor::alive)
       return refuse_join(
           c, errc::name_in_use, true,
-          "its state file is a copy of that of " + old->name + ", which is a live member of the group (" +
-              old->address +
-              "): a copied machine needs a node.name, a certificate and an empty node.state_dir "
-              "of its own; to move the node, stop it there before it starts here");
+          fmt::format("its state file is a copy of that of {}, which is a live member of the group ({}): a "
+                      "copied machine needs a node.name, a certificate and an empty node.state_dir of its "
+                      "own; to move the node, stop it there before it starts here",
+                      old->name, old->address));
     is_proven = true;
   }
   const bool is_down = before != nullptr && !before->is_up && before->is_refused;
@@ -170,12 +171,12 @@ bool admission::has_state(candidate& c, const view& next) {
                                                           asked.recovered.position > my_.log.end());
   if (is_ahead && !my_.primary.is_backed) return false;
   if (!asked.arbitrator && !my_.views.newest->continues(asked.recovered)) {
-    const std::string has = asked.recovered.position == 0
-                                ? "its state did not begin with this group's history"
-                                : "its state is position " + std::to_string(asked.recovered.position) +
-                                      " of history " + to_string(asked.recovered.history) +
-                                      ", the group is in " + to_string(my_.history.id) +
-                                      ", which does not include it";
+    const std::string has =
+        asked.recovered.position == 0
+            ? "its state did not begin with this group's history"
+            : fmt::format(
+                  "its state is position {} of history {}, the group is in {}, which does not include it",
+                  asked.recovered.position, to_string(asked.recovered.history), to_string(my_.history.id));
     return refuse_join(c, errc::state_transfer_needed, true,
                        has + ": it needs a full state transfer from " + donor_for(asked.seat, next));
   }
@@ -194,13 +195,12 @@ bool admission::has_state(candidate& c, const view& next) {
     }
     return false;
   }
-  if (!asked.arbitrator && (from > my_.log.end() || from + 1 < first))
-    return refuse_join(c, errc::state_transfer_needed, true,
-                       transfer_words(from > my_.log.end() ? "it says that it has (the log here ends at " +
-                                                                 std::to_string(my_.log.end()) + ")"
-                                                           : "it has",
-                                      from, donor_for(asked.seat, next), first));
-  return true;
+  if (asked.arbitrator || (from <= my_.log.end() && from + 1 >= first)) return true;
+  const std::string has = from > my_.log.end()
+                              ? fmt::format("it says that it has (the log here ends at {})", my_.log.end())
+                              : "it has";
+  return refuse_join(c, errc::state_transfer_needed, true,
+                     transfer_words(has, from, donor_for(asked.seat, next), first));
 }
 
 bool admission::is_banned(candidate& c) {
@@ -249,10 +249,9 @@ bool admission::take_in(candidate& c, view& next) {
     next.members.pop_back();
     return refuse_join(
         c, errc::refused, true,
-        "it speaks the protocol versions " + std::to_string(asked.speaks.min) + " to " +
-            std::to_string(asked.speaks.max) + ", this group is in version " +
-            std::to_string(my_.views.newest->protocol) +
-            ", and some member speaks none of the joiner's versions: upgrade the older side first");
+        fmt::format("it speaks the protocol versions {} to {}, this group is in version {}, and some member "
+                    "speaks none of the joiner's versions: upgrade the older side first",
+                    asked.speaks.min, asked.speaks.max, my_.views.newest->protocol));
   }
   next.joined.push_back(asked.seat);
   return true;
@@ -328,12 +327,10 @@ void admission::name_missing_link(candidate& c, const member& m) {
   std::string text = "mesh incomplete: no link between " + name + " and " + m.name;
   if (there) text += " (only the member reports one)";
   if (back) text += " (only the joiner reports one)";
-  if (kept_out > 1) {
-    text += ", which keeps out " + std::to_string(kept_out) + " joiners: look at " + m.name + " (" +
-            m.address + ") first";
-  } else {
-    text += ": check that " + m.address + " and " + c.asked.address + " can reach each other";
-  }
+  text +=
+      kept_out > 1
+          ? fmt::format(", which keeps out {} joiners: look at {} ({}) first", kept_out, m.name, m.address)
+          : fmt::format(": check that {} and {} can reach each other", m.address, c.asked.address);
   refuse_join(c, errc::refused, false, text);
   out_.send_to(m.seat.process,
                join_refused{c.asked.seat, static_cast<std::uint32_t>(errc::refused), false, text});

@@ -10,13 +10,13 @@ namespace hauberk::replica {
 // Judged only when the newest view is committed: a pending one may still be cut.
 void changes::conclude_settled() {
   while (!requests_.changes().empty() && my_.views.newest_at <= my_.progress.released()) {
-    const std::optional<error> end = end_of(requests_.changes().front().what);
+    const std::optional<error> end = work_on(requests_.changes().front().what);
     if (!end) break;
     requests_.conclude_change(*end);
   }
 }
 
-std::optional<error> changes::end_of(const change& what) {
+std::optional<error> changes::work_on(const change& what) {
   if (const auto* lead = std::get_if<lead_change>(&what)) return placement_.transfer_to(lead->seat);
   if (const auto* weight = std::get_if<weight_change>(&what)) return end_of(*weight);
   if (const auto* gone = std::get_if<eviction>(&what)) return end_of(*gone);

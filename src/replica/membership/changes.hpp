@@ -41,7 +41,7 @@ class changes {
 
  private:
   /// The end of a request that is done or impossible; nothing while a view may still carry it out.
-  [[nodiscard]] std::optional<error> end_of(const change& what);
+  [[nodiscard]] std::optional<error> work_on(const change& what);
   [[nodiscard]] std::optional<error> end_of(const weight_change& c) const;
   [[nodiscard]] std::optional<error> end_of(const eviction& c) const;
   void apply(const weight_change& c, view& next) const;

@@ -7,7 +7,6 @@
 // aborted first. So no node that was a member when it was proposed is left outside with the old policy.
 #include "replica/membership/rollout.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 

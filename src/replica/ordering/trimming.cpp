@@ -68,16 +68,16 @@ void trimming::trim_window(position_t lacked) {
   base::sharer shares;
   const position_t pin = pinned_from();
   const std::uint64_t spared = my_.log.large_from(missed_from());
-  while (my_.log.start() <= my_.retired &&
-         my_.log.memory() > (is_history_kept ? window_for(pin) + spared : 0)) {
+  const std::uint64_t window = my_.settings.window_bytes;
+  while (my_.log.start() <= my_.retired) {
+    const std::uint64_t kept = window + spared + (my_.log.start() >= pin ? window / 4 : 0);
+    if (my_.log.memory() <= (is_history_kept ? kept : 0)) break;
     // A follower may hear late of what others lack, or not at all while links are broken: it keeps no more
     // than two windows of what it could do without beside the one that is lacked (a payload may be larger),
     // unless a pending view may count on it.
     const bool is_lacked = my_.log.start() > lacked;
     const std::uint64_t beside = my_.retired_bytes - my_.log.bytes_at(my_.log.start());
-    if (is_lacked &&
-        (my_.views.newest_at > my_.progress.applied() || beside <= 2 * my_.settings.window_bytes))
-      break;
+    if (is_lacked && (my_.views.newest_at > my_.progress.applied() || beside <= 2 * window)) break;
     if (is_history_kept && is_view_for_joiners(my_.log.start())) break;
     if ((is_history_kept || !my_.file.id.is_nil() || my_.progress.is_durable()) && waits_for_file()) break;
     shares.drop(log_.trim_front());
@@ -133,11 +133,6 @@ position_t trimming::missed_from() const {
     first = std::min(first, h == nullptr ? my_.log.start() : my_.surely_held(*h) + 1);
   }
   return first;
-}
-
-std::uint64_t trimming::window_for(position_t pin) const {
-  return my_.log.start() >= pin ? my_.settings.window_bytes + my_.settings.window_bytes / 4
-                                : my_.settings.window_bytes;
 }
 
 }  // namespace hauberk::replica

@@ -29,7 +29,6 @@ class trimming {
   [[nodiscard]] bool waits_for_file() const;
   [[nodiscard]] position_t pinned_from() const;
   [[nodiscard]] position_t missed_from() const;
-  [[nodiscard]] std::uint64_t window_for(position_t pin) const;
 
   const member_state& my_;
   log_writer& log_;

@@ -109,10 +109,9 @@ view founding::by_plan(const reform_plan& plan) {
                    " was a member when the group died, and is back without its data or its state file. "
                    "If its data were replaced, commits that only it had saved are lost");
   }
-  out_.say(base::level::warning, "re-forms view " + std::to_string(plan.base->number) + " of history " +
-                                     to_string(plan.base->history) + " as history " +
-                                     to_string(next.history) + ", from position " +
-                                     std::to_string(my_.log.end()));
+  out_.say(base::level::warning,
+           fmt::format("re-forms view {} of history {} as history {}, from position {}", plan.base->number,
+                       to_string(plan.base->history), to_string(next.history), my_.log.end()));
   return begin_alone(std::move(next));
 }
 

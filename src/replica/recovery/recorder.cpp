@@ -183,8 +183,11 @@ void recorder::amend(bool is_awaited) {
 }
 
 // The first record in an epoch also records that epoch, whatever it is written for.
-void recorder::save(secrets until_then, bool is_awaited) {
-  if (known_.epoch != my_.matched()) until_then.held = std::min(until_then.held, my_.progress.held() + 1);
+void recorder::save(const secrets& until_then, bool is_awaited) {
+  write made{++newest_, my_.self, until_then};
+  if (writes_.empty()) disk_.busy_since = my_.now;
+  if (known_.epoch != my_.matched())
+    made.until_then.held = std::min(until_then.held, my_.progress.held() + 1);
   known_.epoch = my_.matched();
   known_.seats = {my_.self};
   for (const seat_id& seat : past_seats_) {
@@ -194,9 +197,9 @@ void recorder::save(secrets until_then, bool is_awaited) {
     if (is_named && seat != my_.self && known_.seats.size() < base::limits::record_seats_max)
       known_.seats.push_back(seat);
   }
-  note_secrets(until_then);
-  amend(is_awaited);
-  writes_.back() = {newest_, my_.self, until_then};
+  note_secrets(made.until_then);
+  writes_.push_back(made);
+  out_.emit(persist{known_, newest_, is_awaited});
 }
 
 }  // namespace hauberk::replica

@@ -63,7 +63,7 @@ class recorder {
     position_t committed = never;  ///< that this is committed, or anything behind it
   };
   static constexpr position_t never = std::numeric_limits<position_t>::max();
-  void save(secrets until_then, bool is_awaited = false);
+  void save(const secrets& until_then, bool is_awaited = false);
   /// Writes the record with its seats and its epoch as they are.
   void amend(bool is_awaited = false);
   void drop_pending();
