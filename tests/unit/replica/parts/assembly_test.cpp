@@ -58,7 +58,7 @@ TEST_F(plan, is_the_same_at_all_and_names_the_one_that_has_most) {
   for (const char name : {'a', 'b', 'c'}) {
     const assembly those = at(name);
     EXPECT_TRUE(those.is_dead() && those.missing().empty());
-    const reform_plan made = plan_of(those);
+    const reform_plan made = those.plan();
     EXPECT_EQ(made.leader, process_of('B'));
     EXPECT_THAT(made.upon, ElementsAre(claim_id{process_of('A'), 1}, claim_id{process_of('B'), 1},
                                        claim_id{process_of('C'), 1}));
