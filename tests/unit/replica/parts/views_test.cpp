@@ -1,4 +1,4 @@
-// How a leader comes to its next view: `membership`, with `roll_call`, `requests`, `changes`, `evictions` and
+// How a leader comes to its next view: `membership`, with `roll_call`, `requests`, `changes` and
 // `rollout`.
 #include "unit/replica/parts/one_member.hpp"
 
