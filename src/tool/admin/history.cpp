@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 #include <iostream>
-#include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 #include <variant>
@@ -19,6 +18,7 @@
 #include "tool/admin/binlog_writer.hpp"
 #include "tool/admin/endings.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/json_line.hpp"
 #include "tool/log.hpp"
 
 namespace hauberk::tool {
@@ -184,26 +184,26 @@ void print_command(position_t at, std::span<const std::byte> payload, ending how
 }
 
 void print_json(const std::string& path, const contents& what) {
-  nlohmann::ordered_json line{{"file", path},
-                              {"bytes", what.file_bytes},
-                              {"in_use", what.is_in_use},
-                              {"history", to_string(what.history)},
-                              {"first", what.first},
-                              {"last", what.last},
-                              {"messages", what.messages},
-                              {"payload_bytes", what.payload_bytes},
-                              {"members", nlohmann::ordered_json::array()},
-                              {"damage", what.damage},
-                              {"version", what.version},
-                              {"tail_from", what.tail_from},
-                              {"encrypted", what.is_encrypted},
-                              {"transactions",
-                               {{"committed", what.transactions.committed},
-                                {"rolled_back", what.transactions.rolled_back},
-                                {"unknown", what.transactions.unknown}}}};
+  json line{{"file", path},
+            {"bytes", what.file_bytes},
+            {"in_use", what.is_in_use},
+            {"history", to_string(what.history)},
+            {"first", what.first},
+            {"last", what.last},
+            {"messages", what.messages},
+            {"payload_bytes", what.payload_bytes},
+            {"members", json::array()},
+            {"damage", what.damage},
+            {"version", what.version},
+            {"tail_from", what.tail_from},
+            {"encrypted", what.is_encrypted},
+            {"transactions",
+             {{"committed", what.transactions.committed},
+              {"rolled_back", what.transactions.rolled_back},
+              {"unknown", what.transactions.unknown}}}};
   if (what.members)
     for (const replica::member& one : what.members->members) line["members"].push_back(one.name);
-  std::cout << line.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) << "\n";
+  std::cout << json_line(line);
 }
 
 }  // namespace

@@ -3,21 +3,21 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/format.hpp"
 #include "engine/status/matrix.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
 #include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
+#include "tool/json_line.hpp"
 
 namespace hauberk::tool {
 namespace {
 
 using engine::agreement;
 using engine::link_cell;
-using json = nlohmann::ordered_json;
 
 constexpr std::size_t digits_shown = 16;  ///< of a digest, to people
 
@@ -46,28 +46,25 @@ class table {
   }
   [[nodiscard]] std::string objects() const {
     std::string made;
-    const auto add = [&](const json& one) {
-      made += one.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
-    };
     for (const mesh::member_report& one : members_)
-      add({{"event", "member"},
-           {"name", one.name},
-           {"id", to_string(one.process)},
-           {"subject", one.subject},
-           {"names", one.names},
-           {"sha256", one.fingerprint},
-           {"not_after", one.not_after},
-           {"segment", one.links.segment ? json(*one.links.segment) : json()}});
-    for (const link_cell& one : cells_) add(object_of(one));
-    add({{"event", "summary"},
-         {"members", members_.size()},
-         {"links", links_},
-         {"encrypted", encrypted_},
-         {"missing", missing_},
-         {"alone", alone_},
-         {"disputed", disputed_},
-         {"whole", is_whole()},
-         {"words", words()}});
+      made += json_line({{"event", "member"},
+                         {"name", one.name},
+                         {"id", to_string(one.process)},
+                         {"subject", one.subject},
+                         {"names", one.names},
+                         {"sha256", one.fingerprint},
+                         {"not_after", one.not_after},
+                         {"segment", one.links.segment ? json(*one.links.segment) : json()}});
+    for (const link_cell& one : cells_) made += json_line(object_of(one));
+    made += json_line({{"event", "summary"},
+                       {"members", members_.size()},
+                       {"links", links_},
+                       {"encrypted", encrypted_},
+                       {"missing", missing_},
+                       {"alone", alone_},
+                       {"disputed", disputed_},
+                       {"whole", is_whole()},
+                       {"words", words()}});
     return made;
   }
   [[nodiscard]] bool is_whole() const {
@@ -164,15 +161,11 @@ class table {
       return std::to_string(count) + ' ' + what + (count == 1 ? "" : "s");
     };
     std::string text = times(links_, "link") + " of " + times(members_.size(), "member");
-    if (kinds_.size() == 1 && disputed_ == 0) {
+    const auto counted = [](const auto& kind) { return std::to_string(kind.second) + " x " + kind.first; };
+    if (kinds_.size() == 1 && disputed_ == 0)
       text += ", all " + kinds_.begin()->first;
-    } else {
-      const char* between = ": ";
-      for (const auto& [kind, many] : kinds_) {
-        text += between + std::to_string(many) + " x " + kind;
-        between = "; ";
-      }
-    }
+    else if (!kinds_.empty())
+      text += ": " + base::join(kinds_, "; ", counted);
     if (policies_.size() > 1) text += ", by " + std::to_string(policies_.size()) + " different policies";
     if (missing_ > 0) text += "; " + times(missing_, "link") + (missing_ == 1 ? " is" : " are") + " missing";
     if (alone_ > 0) text += "; " + times(alone_, "link") + " reported by only one end";

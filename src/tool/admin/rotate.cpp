@@ -2,7 +2,6 @@
 
 #include <chrono>
 #include <iostream>
-#include <nlohmann/json.hpp>
 #include <thread>
 
 #include "base/options.hpp"
@@ -10,6 +9,7 @@
 #include "tool/admin/leaves.hpp"
 #include "tool/client/request.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/json_line.hpp"
 #include "tool/log.hpp"
 #include "tool/options.hpp"
 
@@ -49,15 +49,14 @@ result<std::string> text_of(const rotate_request& what) {
 void print(const rotate_request& what, const std::string& address, errc reason, const std::string& text,
            std::chrono::duration<double> took) {
   if (what.json) {
-    const nlohmann::ordered_json line = {
-        {"event", "rotate"},
-        {"peer", address},
-        {"dry_run", what.is_trial},
-        {"ok", reason == errc::ok},
-        {"reason", reason == errc::ok ? "ok" : make_error_code(reason).message()},
-        {"text", text},
-        {"seconds", took.count()}};
-    std::cout << line.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) << '\n';
+    const json line = {{"event", "rotate"},
+                       {"peer", address},
+                       {"dry_run", what.is_trial},
+                       {"ok", reason == errc::ok},
+                       {"reason", reason == errc::ok ? "ok" : make_error_code(reason).message()},
+                       {"text", text},
+                       {"seconds", took.count()}};
+    std::cout << json_line(line);
   } else {
     std::cout << (reason == errc::ok ? (what.is_trial ? "possible: " : "done: ") : "nothing has changed: ")
               << link::printable(text) << '\n';

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
-#include <nlohmann/json.hpp>
 #include <span>
 #include <vector>
 
@@ -15,12 +14,11 @@
 #include "tls/trust/validity.hpp"
 #include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
+#include "tool/json_line.hpp"
 #include "tool/monitor/model/tasks.hpp"
 
 namespace hauberk::tool {
 namespace {
-
-using json = nlohmann::ordered_json;
 
 constexpr const char* not_known = "not known";
 constexpr std::size_t columns = 7, segment_column = 1, last_number_column = 4, date_characters = 10;
@@ -55,11 +53,7 @@ std::string task_line(const monitor::shared_task& task) {
 class group_report {
  public:
   group_report(answer said, const monitor::snapshot& all, absent_peers absent)
-      : said_(std::move(said)),
-        all_(all),
-        group_(all.expected.group),
-        now_(all.time_ms / 1000),
-        absent_(std::move(absent)) {
+      : said_(std::move(said)), all_(all), now_(all.time_ms / 1000), absent_(std::move(absent)) {
     std::ranges::sort(said_.members, {}, &mesh::member_report::name);
     for (const mesh::member_report& one : said_.members)
       if (one.state) newest_ = std::max(newest_, one.state->position);
@@ -68,8 +62,8 @@ class group_report {
   }
 
   [[nodiscard]] std::string text() const {
-    std::string made = fit(group_) + ": " + primary_words() + ", as " + fit(said_.name) + " knows it at " +
-                       tls::date_words(now_) + '\n';
+    std::string made = fit(all_.expected.group) + ": " + primary_words() + ", as " + fit(said_.name) +
+                       " knows it at " + tls::date_words(now_) + '\n';
     if (const auto& group = said_.last.group)
       made += "view " + std::to_string(group->view_number) + ", history " + to_string(group->history) + '\n';
     if (is_durable() && !keepers().empty())
@@ -90,33 +84,30 @@ class group_report {
   }
   [[nodiscard]] std::string objects() const {
     std::string made;
-    const auto put = [&](const json& one) {
-      made += one.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
-    };
-    for (const mesh::member_report& one : said_.members) put(object_of(one));
+    for (const mesh::member_report& one : said_.members) made += json_line(object_of(one));
     for (const monitor::member_status& one : all_.members)
-      if (one.is == monitor::standing::missing) put({{"event", "missing"}, {"name", one.name}});
+      if (one.is == monitor::standing::missing) made += json_line({{"event", "missing"}, {"name", one.name}});
     const auto& group = said_.last.group;
-    put({{"event", "summary"},
-         {"group", group_},
-         {"asked", said_.name},
-         {"time", now_},
-         {"primary", is_in_no_view() ? json(false)
-                     : group         ? json(group->is_primary)
-                                     : json()},
-         {"view", group ? json(group->view_number) : json()},
-         {"history", group ? json(to_string(group->history)) : json()},
-         {"members", said_.members.size()},
-         {"newest", newest_ == 0 ? json() : json(newest_)},
-         {"durable", said_.report ? json(is_durable()) : json()},
-         {"open", openness() != nullptr},
-         {"keepers", keeper_objects()},
-         {"between_segments", line_objects()},
-         {"absent_peers", absent_.addresses},
-         {"tasks", task_objects()},
-         {"findings", finding_objects()},
-         {"well", is_well()},
-         {"words", words()}});
+    made += json_line({{"event", "summary"},
+                       {"group", all_.expected.group},
+                       {"asked", said_.name},
+                       {"time", now_},
+                       {"primary", is_in_no_view() ? json(false)
+                                   : group         ? json(group->is_primary)
+                                                   : json()},
+                       {"view", group ? json(group->view_number) : json()},
+                       {"history", group ? json(to_string(group->history)) : json()},
+                       {"members", said_.members.size()},
+                       {"newest", newest_ == 0 ? json() : json(newest_)},
+                       {"durable", said_.report ? json(is_durable()) : json()},
+                       {"open", openness() != nullptr},
+                       {"keepers", keeper_objects()},
+                       {"between_segments", line_objects()},
+                       {"absent_peers", absent_.addresses},
+                       {"tasks", task_objects()},
+                       {"findings", finding_objects()},
+                       {"well", is_well()},
+                       {"words", words()}});
     return made;
   }
   [[nodiscard]] bool is_well() const {
@@ -188,11 +179,6 @@ class group_report {
     return own == nullptr ? "" : own->server_state();
   }
 
-  /// What there is to say against this member; mostly nothing.
-  [[nodiscard]] std::string trouble_of(const mesh::member_report& one) const {
-    return base::join(troubles_of(one, now_), ", ", &member_trouble::words);
-  }
-
   [[nodiscard]] row row_of(const mesh::member_report& one) const {
     const std::string ends =
         one.fingerprint.empty() ? "-" : tls::date_words(one.not_after).substr(0, date_characters);
@@ -208,7 +194,7 @@ class group_report {
     if (is.is_leader) add(state, "leads");
     if (is.is_arbitrator) add(state, "arbitrator");
     if (is.weight_wanted == 0) add(state, "observer");
-    if (const std::string against = trouble_of(one); !against.empty()) add(state, against);
+    for (const member_trouble& trouble : troubles_of(one, now_)) add(state, trouble.words);
     const bool has_position = is.position != 0;
     return {fit(one.name),
             segment,
@@ -249,22 +235,20 @@ class group_report {
 
   [[nodiscard]] json object_of(const mesh::member_report& one) const {
     json made{{"event", "member"}, {"name", one.name}, {"id", to_string(one.process)}};
-    const auto put = [&](const char* key, const auto& value) {
-      made[key] = one.state ? json(value(*one.state)) : json();
-    };
-    using state = mesh::member_state;
-    made["position"] = one.state && one.state->position != 0 ? json(one.state->position) : json();
-    made["behind"] = one.state && one.state->position != 0 ? json(newest_ - one.state->position) : json();
-    put("weight", [](const state& is) { return is.weight; });
-    put("weight_wanted", [](const state& is) { return is.weight_wanted; });
-    put("leader", [](const state& is) { return is.is_leader; });
-    put("arbitrator", [](const state& is) { return is.is_arbitrator; });
-    put("catching_up", [](const state& is) { return is.is_catching_up; });
-    put("silent", [](const state& is) { return is.is_silent; });
-    put("application_behind", [](const state& is) { return is.is_behind; });
-    put("backlog_bytes", [](const state& is) { return is.backlog_bytes; });
-    put("lag_seconds", [](const state& is) { return is.lag_ms / 1e3; });
-    put("lagging", [](const state& is) { return is.is_lagging; });
+    const mesh::member_state is = one.state.value_or(mesh::member_state());
+    const auto if_told = [&](const json& value) { return one.state ? value : json(); };
+    made["position"] = is.position != 0 ? json(is.position) : json();
+    made["behind"] = is.position != 0 ? json(newest_ - is.position) : json();
+    made["weight"] = if_told(is.weight);
+    made["weight_wanted"] = if_told(is.weight_wanted);
+    made["leader"] = if_told(is.is_leader);
+    made["arbitrator"] = if_told(is.is_arbitrator);
+    made["catching_up"] = if_told(is.is_catching_up);
+    made["silent"] = if_told(is.is_silent);
+    made["application_behind"] = if_told(is.is_behind);
+    made["backlog_bytes"] = if_told(is.backlog_bytes);
+    made["lag_seconds"] = if_told(is.lag_ms / 1e3);
+    made["lagging"] = if_told(is.is_lagging);
     const std::string server_state = server_state_of(one);
     made["server_state"] = server_state.empty() ? json() : json(server_state);
     const monitor::member_status* own = own_word_of(one);
@@ -289,7 +273,6 @@ class group_report {
 
   answer said_;
   const monitor::snapshot& all_;
-  const std::string group_;
   const std::int64_t now_;
   const absent_peers absent_;
   position_t newest_ = 0;

@@ -1,18 +1,16 @@
 // `hauberk certs show`: what lies in PEM files, for people or as JSON.
 #include <ctime>
 #include <iostream>
-#include <nlohmann/json.hpp>
 
 #include "base/format.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/json_line.hpp"
 #include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
-
-using json = nlohmann::ordered_json;
 
 struct shown_certificate {
   std::string file;
@@ -120,43 +118,39 @@ void print(const shown_crl& one, std::int64_t now) {
     std::cout << "               serial " << each.serial << " since " << tls::date_words(each.when) << '\n';
 }
 
-void print_json(const json& what) {
-  std::cout << what.dump(-1, ' ', false, json::error_handler_t::replace) << '\n';
-}
-
-json json_of(const shown_certificate& one, std::int64_t now) {
+void print_json(const shown_certificate& one, std::int64_t now) {
   const tls::certificate& is = one.card.is;
-  return {{"event", "certificate"},
-          {"file", one.file},
-          {"subject", is.subject},
-          {"names", is.names},
-          {"addresses", one.card.addresses},
-          {"issuer", is.issuer},
-          {"serial", is.serial},
-          {"fingerprint", is.fingerprint},
-          {"not_before", is.not_before},
-          {"not_after", is.not_after},
-          {"seconds_left", is.not_after - now},
-          {"key", one.card.key},
-          {"signature", one.card.signature},
-          {"ca", one.card.is_ca},
-          {"self_signed", one.card.is_self_signed},
-          {"usages", usages_of(one.card)},
-          {"revoked", one.revoked == 0 ? json(nullptr) : json(one.revoked)},
-          {"shares_serial_with", one.shares_serial}};
+  std::cout << json_line({{"event", "certificate"},
+                          {"file", one.file},
+                          {"subject", is.subject},
+                          {"names", is.names},
+                          {"addresses", one.card.addresses},
+                          {"issuer", is.issuer},
+                          {"serial", is.serial},
+                          {"fingerprint", is.fingerprint},
+                          {"not_before", is.not_before},
+                          {"not_after", is.not_after},
+                          {"seconds_left", is.not_after - now},
+                          {"key", one.card.key},
+                          {"signature", one.card.signature},
+                          {"ca", one.card.is_ca},
+                          {"self_signed", one.card.is_self_signed},
+                          {"usages", usages_of(one.card)},
+                          {"revoked", one.revoked == 0 ? json(nullptr) : json(one.revoked)},
+                          {"shares_serial_with", one.shares_serial}});
 }
 
-json json_of(const shown_crl& one) {
+void print_json(const shown_crl& one) {
   json revoked = json::array();
   for (const auto& each : one.card.revoked)
     revoked.push_back({{"serial", each.serial}, {"since", each.when}});
-  return {{"event", "crl"},
-          {"file", one.file},
-          {"issuer", one.card.issuer},
-          {"number", one.card.number},
-          {"this_update", one.card.this_update},
-          {"next_update", one.card.next_update},
-          {"revoked", revoked}};
+  std::cout << json_line({{"event", "crl"},
+                          {"file", one.file},
+                          {"issuer", one.card.issuer},
+                          {"number", one.card.number},
+                          {"this_update", one.card.this_update},
+                          {"next_update", one.card.next_update},
+                          {"revoked", revoked}});
 }
 
 }  // namespace
@@ -174,8 +168,8 @@ int run_show(const certs_request& where, const show_request& what) {
     return logger("info").said(
         bad_material, "certs: no PEM certificate or CRL in " + where.folder + ": give files, or --dir");
   const std::int64_t now = std::time(nullptr);
-  for (const auto& one : all->certificates) what.json ? print_json(json_of(one, now)) : print(one, now);
-  for (const auto& one : all->crls) what.json ? print_json(json_of(one)) : print(one, now);
+  for (const auto& one : all->certificates) what.json ? print_json(one, now) : print(one, now);
+  for (const auto& one : all->crls) what.json ? print_json(one) : print(one, now);
   return done;
 }
 

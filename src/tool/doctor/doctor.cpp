@@ -11,7 +11,6 @@
 #include <ctime>
 #include <filesystem>
 #include <iostream>
-#include <nlohmann/json.hpp>
 #include <sstream>
 
 #include "api/options/values.hpp"
@@ -35,6 +34,7 @@
 #include "tool/doctor/tables.hpp"
 #include "tool/doctor/visit.hpp"
 #include "tool/exit_codes.hpp"
+#include "tool/json_line.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/model/one_look.hpp"
 #include "tool/options.hpp"
@@ -43,7 +43,6 @@
 namespace hauberk::tool {
 namespace {
 
-using json = nlohmann::ordered_json;
 using tls::finding;
 using tls::grade;
 
@@ -133,9 +132,7 @@ class report {
   static constexpr const char* of_group = "group";
 
  private:
-  static void print(const json& what) {
-    std::cout << what.dump(-1, ' ', false, json::error_handler_t::replace) << '\n';
-  }
+  static void print(const json& what) { std::cout << json_line(what); }
 
   bool json_;
   std::array<std::size_t, 3> counts_{};

@@ -2,18 +2,16 @@
 
 #include <algorithm>
 #include <array>
-#include <nlohmann/json.hpp>
 #include <optional>
 
 #include "base/characters.hpp"
 #include "base/format.hpp"
 #include "inspection/digest.hpp"
 #include "tls/trust/validity.hpp"
+#include "tool/json_line.hpp"
 
 namespace hauberk::tool {
 namespace {
-
-using json = nlohmann::ordered_json;
 
 /// `text` as a JSON string; nothing when it is not UTF-8.
 std::optional<std::string> quoted(std::string_view text) {
@@ -22,11 +20,6 @@ std::optional<std::string> quoted(std::string_view text) {
   } catch (const json::type_error&) {
     return std::nullopt;
   }
-}
-
-/// For names and sentences, which are UTF-8 unless someone plays tricks.
-std::string compact(const json& what) {
-  return what.dump(-1, ' ', false, json::error_handler_t::replace) + '\n';
 }
 
 /// What a terminal can show as it is; control characters as \xNN, so that no payload can steer the terminal.
@@ -62,15 +55,8 @@ line certificate_line(const member& of) {
 }
 
 const char* word(outcome_kind kind) {
-  switch (kind) {
-    case outcome_kind::committed:
-      return "committed";
-    case outcome_kind::never:
-      return "never";
-    case outcome_kind::unknown:
-      return "unknown";
-  }
-  return "unknown";
+  if (kind == outcome_kind::committed) return "committed";
+  return kind == outcome_kind::never ? "never" : "unknown";
 }
 
 }  // namespace
@@ -87,20 +73,20 @@ line printer::operator()(const view& what) {
                                          {"sha256", one.certificate.fingerprint},
                                          {"not_after", one.certificate.not_after}};
     }
-    return compact({{"event", "view"},
-                    {"history", to_string(what.history)},
-                    {"number", what.number},
-                    {"epoch", what.epoch},
-                    {"primary", what.primary},
-                    {"start", what.start},
-                    {"protocol", what.protocol},
-                    {"policy", what.policy_number},
-                    {"members", std::move(members)},
-                    {"joined", what.joined},
-                    {"left", what.left},
-                    {"lost", what.lost},
-                    {"evicted", what.evicted},
-                    {"banned", what.banned}});
+    return json_line({{"event", "view"},
+                      {"history", to_string(what.history)},
+                      {"number", what.number},
+                      {"epoch", what.epoch},
+                      {"primary", what.primary},
+                      {"start", what.start},
+                      {"protocol", what.protocol},
+                      {"policy", what.policy_number},
+                      {"members", std::move(members)},
+                      {"joined", what.joined},
+                      {"left", what.left},
+                      {"lost", what.lost},
+                      {"evicted", what.evicted},
+                      {"banned", what.banned}});
   }
   line text = "view " + std::to_string(what.number);
   text += what.primary ? " from position " + std::to_string(what.start) + ":" : " is not primary any more:";
@@ -122,15 +108,15 @@ line printer::operator()(const policy& what) const {
   static constexpr std::array<const char*, 3> steps = {"prepared", "activated", "aborted"};
   const char* step = steps[static_cast<std::size_t>(what.step)];
   if (json_)
-    return compact({{"event", "policy"},
-                    {"position", what.position},
-                    {"step", step},
-                    {"number", what.number},
-                    {"text", what.text},
-                    {"dry_run", what.is_trial},
-                    {"by", what.by},
-                    {"culprit", what.culprit},
-                    {"words", what.words}});
+    return json_line({{"event", "policy"},
+                      {"position", what.position},
+                      {"step", step},
+                      {"number", what.number},
+                      {"text", what.text},
+                      {"dry_run", what.is_trial},
+                      {"by", what.by},
+                      {"culprit", what.culprit},
+                      {"words", what.words}});
   line text = std::to_string(what.position) + " policy " + step + ", asked for by " + harmless(what.by);
   if (what.step == policy_step::activated) text += "; number " + std::to_string(what.number) + " is in force";
   if (!what.words.empty()) text += ": " + harmless(what.words);
@@ -161,8 +147,6 @@ line printer::operator()(const message& what) {
   return text;
 }
 
-line printer::operator()(const filler&) { return {}; }
-
 line printer::operator()(const outcome& what) {
   if (json_)
     return R"({"event":"outcome","ticket":)" + std::to_string(what.ticket) + R"(,"result":")" +
@@ -176,25 +160,25 @@ line printer::operator()(const outcome& what) {
 line printer::operator()(const expiry& what) const {
   if (!json_) return "expiry: " + harmless(what.words) + '\n';
   static constexpr std::array<const char*, 4> kinds = {"own", "peer", "anchor", "quorum"};
-  return compact({{"event", "expiry"},
-                  {"what", kinds[static_cast<std::size_t>(what.what)]},
-                  {"member", what.member},
-                  {"subject", what.subject},
-                  {"not_after", what.not_after},
-                  {"days", what.days},
-                  {"words", what.words}});
+  return json_line({{"event", "expiry"},
+                    {"what", kinds[static_cast<std::size_t>(what.what)]},
+                    {"member", what.member},
+                    {"subject", what.subject},
+                    {"not_after", what.not_after},
+                    {"days", what.days},
+                    {"words", what.words}});
 }
 
 /// This program has no use for one: it is refused as soon as it was told of.
 line printer::operator()(const stream& what) const {
   if (json_)
-    return compact(
+    return json_line(
         {{"event", "stream"}, {"from", what.peer()}, {"purpose", what.purpose()}, {"taken", false}});
   return "stream from " + harmless(what.peer()) + " for '" + harmless(what.purpose()) + "': not taken\n";
 }
 
 line printer::operator()(const state_request& what) const {
-  if (json_) return compact({{"event", "state_request"}, {"from", what.to.peer()}, {"given", false}});
+  if (json_) return json_line({{"event", "state_request"}, {"from", what.to.peer()}, {"given", false}});
   return harmless(what.to.peer()) + " asks for a copy of the state: this program has none\n";
 }
 
@@ -204,13 +188,13 @@ line printer::operator()(const farewell& what) {
   if (json_) {
     json object = {{"event", "farewell"}, {"reason", reason}};
     if (!text.empty()) object["text"] = text;
-    return compact(object);
+    return json_line(object);
   }
   return "farewell: " + reason + (text.empty() ? "" : ": " + harmless(text)) + '\n';
 }
 
 line printer::digest(position_t position, std::string_view sha256) const {
-  if (json_) return compact({{"event", "digest"}, {"position", position}, {"sha256", sha256}});
+  if (json_) return json_line({{"event", "digest"}, {"position", position}, {"sha256", sha256}});
   return "digest position=" + std::to_string(position) + " sha256=" + std::string(sha256) + '\n';
 }
 

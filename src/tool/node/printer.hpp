@@ -19,7 +19,7 @@ class printer {
   [[nodiscard]] line operator()(const view& what);
   [[nodiscard]] line operator()(const policy& what) const;
   [[nodiscard]] line operator()(const message& what);
-  [[nodiscard]] line operator()(const filler& what);
+  [[nodiscard]] line operator()(const filler& /*what*/) const { return {}; }
   [[nodiscard]] line operator()(const outcome& what);
   [[nodiscard]] line operator()(const expiry& what) const;
   [[nodiscard]] line operator()(const stream& what) const;
