@@ -1,24 +1,26 @@
-// The command line of `hauberk`: what can be asked for; node.cpp, status.cpp, certs*.cpp, doctor.cpp,
-// links.cpp, member.cpp and rotate.cpp do it.
+// The command line of `hauberk`: what can be asked for, and how the process ends.
+#include <unistd.h>
+
 #include <CLI/CLI.hpp>
+#include <atomic>
+#include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <functional>
 #include <iostream>
 #include <memory>
+#include <new>
 #include <string>
+#include <system_error>
 
 #include "net/standard_files.hpp"
-#include "tool/admin/links.hpp"
-#include "tool/admin/member.hpp"
 #include "tool/admin/option_list.hpp"
-#include "tool/admin/rotate.hpp"
-#include "tool/admin/status.hpp"
+#include "tool/admin/questions.hpp"
 #include "tool/arbitrator/arbitrator.hpp"
 #include "tool/bench/bench.hpp"
 #include "tool/build_name.hpp"
 #include "tool/doctor/doctor.hpp"
 #include "tool/exit_codes.hpp"
-#include "tool/last_words.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/monitor.hpp"
 #include "tool/node/node.hpp"
@@ -62,16 +64,15 @@ void describe(CLI::App& command, node_request& node) {
   command.footer(node_footer);
   add_list(command, "--options", node.options, "TEXT",
            "options, as 'key=value; key=value'; if one stands twice, the last counts");
-  command.add_option("--config", node.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
+  add_text(command, "--config", node.config_file, "FILE",
+           "read this option file first; a my.cnf is one, too");
   command.add_flag("--json", node.json, "one JSON object per event");
   command.add_flag("--stay", node.stay, "stay in the group at the end of the input");
   command.add_flag("--digest", node.digest, "print position and SHA-256 of all messages at the end");
   command.add_flag("--bootstrap", node.bootstrap,
                    "begin a new group: for its first node, once (pc.bootstrap=yes)");
-  auto* send =
-      command.add_option("--send", node.send_file, "broadcast the lines of this file, not of standard input")
-          ->type_name("FILE");
+  auto* send = add_text(command, "--send", node.send_file, "FILE",
+                        "broadcast the lines of this file, not of standard input");
   auto* count =
       command.add_option("--count", node.count, "broadcast this number of generated messages instead")
           ->check(CLI::PositiveNumber)
@@ -84,11 +85,8 @@ void describe(CLI::App& command, node_request& node) {
       ->needs(count)
       ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1000000000}))
       ->capture_default_str();
-  command
-      .add_option(
-          "--metrics", node.metrics,
-          "serve metrics for Prometheus here, at /metrics: plain HTTP, open to everybody who reaches it")
-      ->type_name("HOST:PORT");
+  add_text(command, "--metrics", node.metrics, "HOST:PORT",
+           "serve metrics for Prometheus here, at /metrics: plain HTTP, open to everybody who reaches it");
   describe_log(command, node);
 }
 
@@ -103,10 +101,8 @@ void describe(CLI::App& command, arbitrator_request& arbitrator) {
       "gcache.encryption_key_file names a key.\n"
       "Example: hauberk arbitrator --config /etc/default/garb\n");
   add_list(command, "--options", arbitrator.options, "TEXT", "options, as 'key=value; key=value'");
-  command
-      .add_option("--config", arbitrator.config_file,
-                  "read this file first: an option file, a my.cnf, or the settings of garbd")
-      ->type_name("FILE");
+  add_text(command, "--config", arbitrator.config_file, "FILE",
+           "read this file first: an option file, a my.cnf, or the settings of garbd");
   describe_log(command, arbitrator);
 }
 
@@ -134,10 +130,8 @@ void describe(CLI::App& command, setup_request& setup) {
            "also a folder for an arbitrator, named like a SERVER")
       ->allow_extra_args(false);
   command.add_option("--dir", setup.folder, "the folder of all these folders")->capture_default_str();
-  command
-      .add_option("--ca-password-file", setup.password_file,
-                  "file whose first line is the passphrase that encrypts the authority's key (AES-256)")
-      ->type_name("FILE");
+  add_text(command, "--ca-password-file", setup.password_file, "FILE",
+           "file whose first line is the passphrase that encrypts the authority's key (AES-256)");
 }
 
 void describe(CLI::App& command, to_galera_request& request) {
@@ -148,15 +142,12 @@ void describe(CLI::App& command, to_galera_request& request) {
       "lost. For an arbitrator's file it prints the settings of garbd. Run it at each member. It changes\n"
       "nothing.\n"
       "Example: hauberk to-galera --config /etc/mysql/my.cnf\n");
-  command.add_option("--config", request.config_file, "the server's my.cnf, or the arbitrator's file")
-      ->type_name("FILE")
+  add_text(command, "--config", request.config_file, "FILE", "the server's my.cnf, or the arbitrator's file")
       ->required();
-  command
-      .add_option("--address", request.address,
-                  "where the other servers reach this one; default: from the configuration, or the routes")
-      ->type_name("HOST");
-  command.add_option("--provider", request.provider, "Galera's library; default: the one that is installed")
-      ->type_name("FILE");
+  add_text(command, "--address", request.address, "HOST",
+           "where the other servers reach this one; default: from the configuration, or the routes");
+  add_text(command, "--provider", request.provider, "FILE",
+           "Galera's library; default: the one that is installed");
 }
 
 void describe(CLI::App& command, doctor_request& doctor) {
@@ -194,7 +185,7 @@ void describe(CLI::App& command, rotate_request& rotate) {
       "          hauberk rotate --config db1.cnf --ca\n"
       "          hauberk rotate --config db1.cnf --leaves\n");
   add_node_options(command, rotate)->allow_extra_args(false);
-  command.add_option("--peer", rotate.peer, "the member to ask")->type_name("HOST:PORT");
+  add_text(command, "--peer", rotate.peer, "HOST:PORT", "the member to ask");
   command.add_flag("--ca", rotate.anchors, "trust the CAs that this member now has in socket.ssl_ca");
   command.add_flag("--leaves", rotate.leaves, "let all members load their new certificates");
   command.add_flag("--dry-run", rotate.is_trial,
@@ -212,7 +203,7 @@ void describe(CLI::App& command, links_request& links) {
       "encrypted or none is. Else it ends with 8.\n"
       "Example: hauberk links --config db1.cnf\n");
   add_node_options(command, links);
-  command.add_option("--peer", links.peer, "the member to ask")->type_name("HOST:PORT");
+  add_text(command, "--peer", links.peer, "HOST:PORT", "the member to ask");
   command.add_flag("--json", links.json, "one JSON object per member and direction of a link");
 }
 
@@ -227,7 +218,7 @@ void describe(CLI::App& command, status_request& status) {
       "Examples: sudo hauberk status\n"
       "          hauberk status --config db1.cnf --members 3\n");
   add_node_options(command, status);
-  command.add_option("--peer", status.peer, "the member to ask")->type_name("HOST:PORT");
+  add_text(command, "--peer", status.peer, "HOST:PORT", "the member to ask");
   command.add_option("--members", status.members, "how many members the group should have")
       ->type_name("COUNT")
       ->check(CLI::PositiveNumber);
@@ -246,9 +237,6 @@ void describe(CLI::App& command, monitor_request& monitor) {
       "Prometheus at /metrics. It is no member and changes nothing. Any address but loopback needs TLS,\n"
       "and then every client needs a certificate. It runs until TERM or INT.\n"
       "Example: hauberk monitor --config db1.cnf --members 3\n");
-  const auto add_file = [&](const char* flag, std::string& path, const char* meaning) {
-    return command.add_option(flag, path, meaning)->type_name("FILE");
-  };
   add_node_options(command, monitor);
   add_list(command, "--peer", monitor.peers, "HOST:PORT",
            "start with this member, not with the node and its peers");
@@ -260,12 +248,14 @@ void describe(CLI::App& command, monitor_request& monitor) {
   command.add_option("--warn-days", monitor.warn_days, "warn so long before a certificate expires")
       ->check(CLI::Range(0, 3650))
       ->capture_default_str();
-  command.add_option("--listen", monitor.listen, "serve here")->type_name("HOST:PORT")->capture_default_str();
-  auto* cert = add_file("--tls-cert", monitor.tls_cert, "serve HTTPS with this certificate");
-  cert->needs(add_file("--tls-key", monitor.tls_key, "its key")->needs(cert));
+  add_text(command, "--listen", monitor.listen, "HOST:PORT", "serve here")->capture_default_str();
+  auto* cert = add_text(command, "--tls-cert", monitor.tls_cert, "FILE", "serve HTTPS with this certificate");
+  cert->needs(add_text(command, "--tls-key", monitor.tls_key, "FILE", "its key")->needs(cert));
   cert->needs(
-      add_file("--tls-ca", monitor.tls_ca, "the CA of this certificate and of all clients")->needs(cert));
-  add_file("--tls-crl", monitor.tls_crl, "refuse the clients that this CRL revokes")->needs(cert);
+      add_text(command, "--tls-ca", monitor.tls_ca, "FILE", "the CA of this certificate and of all clients")
+          ->needs(cert));
+  add_text(command, "--tls-crl", monitor.tls_crl, "FILE", "refuse the clients that this CRL revokes")
+      ->needs(cert);
 }
 
 void describe(CLI::App& command, options_request& options) {
@@ -287,7 +277,7 @@ void describe(CLI::App& command, member_request& member) {
       "Without --peer the command asks the node that the options belong to.\n"
       "Example: hauberk member evict db3 'its disk fails' --config db1.cnf\n");
   add_node_options(command, member);
-  command.add_option("--peer", member.peer, "the member to ask")->type_name("HOST:PORT");
+  add_text(command, "--peer", member.peer, "HOST:PORT", "the member to ask");
   command.add_option("ACTION", member.action, "evict, allow, weight or lead")
       ->required()
       ->check(CLI::IsMember({"evict", "allow", "weight", "lead"}));
@@ -300,8 +290,8 @@ void describe(CLI::App& command, bench_request& bench) {
       "Sends over 127.0.0.1 with each cipher and each compression, and ends with the options to use. Run it\n"
       "on a machine like those of the group, while that is idle.\n"
       "Example: hauberk bench --sample /var/lib/mysql/mysql-bin.000001 --line 100\n");
-  command.add_option("--sample", bench.sample_file, "data like your messages; its first 8 MiB are sent")
-      ->type_name("FILE");
+  add_text(command, "--sample", bench.sample_file, "FILE",
+           "data like your messages; its first 8 MiB are sent");
   command.add_option("--size", bench.message_bytes, "bytes of a message")
       ->transform(CLI::AsSizeValue(false).description(""))
       ->check(CLI::Range(16, 65536))
@@ -413,11 +403,39 @@ int written(int code) {
   return code == done ? broken : code;
 }
 
+/// From now on an exception that nobody catches ends the process with a message and the code `broken`.
+/// It allocates nothing, and unwinds nothing: other threads still use what lies on the stack.
+void end_on_exceptions() {
+  std::set_terminate([] {
+    static std::atomic<bool> has_begun{false};
+    if (has_begun.exchange(true))
+      for (;;) ::pause();
+    try {
+      if (std::current_exception()) throw;
+      std::abort();
+    } catch (const std::bad_alloc&) {
+      std::fputs(
+          "hauberk: out of memory: the input is too large for this process. Make it smaller, or raise the "
+          "limit (ulimit -v, MemoryMax)\n",
+          stderr);
+    } catch (const std::system_error& problem) {
+      const bool lacks_thread = problem.code() == std::errc::resource_unavailable_try_again;
+      std::fprintf(stderr, "hauberk: %s%s\n", problem.what(),
+                   lacks_thread ? ": no thread can be started. Check ulimit -v and -u, or TasksMax" : "");
+    } catch (const std::exception& problem) {
+      std::fprintf(stderr, "hauberk: %s\n", problem.what());
+    } catch (...) {
+      std::abort();
+    }
+    ::_exit(broken);
+  });
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
   hauberk::net::keep_standard_files();
-  hauberk::tool::end_on_exceptions();
+  end_on_exceptions();
   try {
     return written(run(argc, argv));
   } catch (const std::exception&) {  // temporary files are removed by now

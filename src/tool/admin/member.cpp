@@ -1,8 +1,9 @@
-#include "tool/admin/member.hpp"
-
+// `hauberk member`: a running member is asked to have the group evict a member, let it in again, weigh it, or
+// make it the leader.
 #include <iostream>
 
 #include "link/greeting.hpp"
+#include "tool/admin/questions.hpp"
 #include "tool/client/request.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"

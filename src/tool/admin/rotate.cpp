@@ -1,12 +1,12 @@
-#include "tool/admin/rotate.hpp"
-
+// `hauberk rotate`: a running member is asked to have the group change its policy, all members at once.
+#include <algorithm>
 #include <chrono>
 #include <iostream>
 #include <thread>
 
 #include "base/options.hpp"
 #include "link/greeting.hpp"
-#include "tool/admin/leaves.hpp"
+#include "tool/admin/questions.hpp"
 #include "tool/client/request.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/json_line.hpp"
@@ -63,6 +63,93 @@ void print(const rotate_request& what, const std::string& address, errc reason, 
   }
 }
 
+// ---- --leaves ----
+
+constexpr auto leaf_patience = 20s;  // a member may have to ask a program for the passphrase of its key
+
+struct target {
+  std::string name, address;
+};
+
+/// What a member says for people, or why it does not.
+result<std::string> ask_one(const asking& with, const target& whom, bool is_trial) {
+  if (whom.address.empty())
+    return error(errc::refused,
+                 with.address + " does not know its address: ask that member itself, with --peer");
+  mesh::visitor_request wish;
+  wish.reloads = true;
+  wish.is_trial = is_trial;
+  const auto said = ask({with.who, whom.address}, wish, leaf_patience);
+  if (!said) return error(errc::refused, whom.address + ": " + said.error().text);
+  if (said->name != whom.name)
+    return error(errc::refused, link::printable(said->name) + " answers at its address " + whom.address);
+  if (const errc reason = reason_of(said->last); reason != errc::ok)
+    return error(reason, link::printable(said->last.text));
+  return link::printable(said->last.text);
+}
+
+/// The members, as the one that is asked knows them.
+result<std::vector<target>> find_members(const asking& with) {
+  const auto said = ask_for_links(with, leaf_patience);
+  if (!said) return said.error();
+  std::vector<target> found;
+  for (const mesh::member_report& one : said->members)
+    found.push_back({link::printable(one.name), one.name == said->name ? with.address : one.address});
+  std::ranges::sort(found, {}, &target::name);
+  return found;
+}
+
+void print_leaf(const rotate_request& what, const target& whom, const result<std::string>& said) {
+  const std::string& text = said ? *said : said.error().text;
+  const char* const verb = !said ? " cannot: " : what.is_trial ? " would show " : " shows ";
+  if (what.json)
+    std::cout << json_line({{"event", "leaf"},
+                            {"member", whom.name},
+                            {"peer", whom.address},
+                            {"dry_run", what.is_trial},
+                            {"ok", static_cast<bool>(said)},
+                            {"reason", said ? "ok" : said.error().code.message()},
+                            {"text", text}});
+  else
+    std::cout << whom.name << verb << text << '\n';
+}
+
+/// A trial goes on to the last member, so that all who cannot are named at once.
+exit_code ask_each(const rotate_request& what, const asking& with, const std::vector<target>& members,
+                   bool is_trial) {
+  exit_code worst = done;
+  for (const target& one : members) {
+    const auto said = ask_one(with, one, is_trial);
+    if (!said && worst == done) worst = exit_code_of(said.error().code);
+    if (!said || is_trial == what.is_trial) print_leaf(what, one, said);
+    if (!said && !is_trial) break;
+  }
+  return worst;
+}
+
+/// Every member is asked to load its certificate files again, one after the other. That is no change of the
+/// group's policy, so each one can do it by itself; what the tool adds is that all of them are found through
+/// any of them, that none begins before each has said that it can, and that one who cannot is named.
+int rotate_leaves(const rotate_request& what, const asking& with) {
+  const auto conclude = [&](exit_code code, const std::string& line) {
+    if (!what.json) std::cout << line << '\n';
+    return code;
+  };
+  const auto members = find_members(with);
+  if (!members) return logger("info").said(members.error());
+  const std::string all =
+      members->size() == 1 ? "the only member" : "all " + std::to_string(members->size()) + " members";
+  if (const exit_code code = ask_each(what, with, *members, true); code != done)
+    return conclude(code, "nothing has changed");
+  if (what.is_trial) return conclude(done, "possible: " + all + " can");
+  if (const exit_code code = ask_each(what, with, *members, false); code != done)
+    return conclude(code,
+                    "stopped there: the members above have new certificates, the others keep the old ones, "
+                    "and both work");
+  return conclude(
+      done, "done: " + all + "; their links are replaced one by one, and hauberk links shows the progress");
+}
+
 }  // namespace
 
 int run_rotate(const rotate_request& what) {
@@ -89,7 +176,7 @@ int run_rotate(const rotate_request& what) {
   if (!said) return log.said(not_admitted, with->address + ": " + said.error().text);
   const errc reason = reason_of(said->last);
   print(what, with->address, reason, said->last.text, std::chrono::steady_clock::now() - began);
-  return exit_code_of(reason == errc::ok ? std::error_code() : make_error_code(reason));
+  return exit_code_of(reason);
 }
 
 }  // namespace hauberk::tool

@@ -1,5 +1,4 @@
-#include "tool/admin/status.hpp"
-
+// `hauberk status`: how a running group is, as one of its members knows it.
 #include <poll.h>
 #include <unistd.h>
 
@@ -11,6 +10,7 @@
 #include <mutex>
 
 #include "link/greeting.hpp"
+#include "tool/admin/questions.hpp"
 #include "tool/admin/status_table.hpp"
 #include "tool/client/request.hpp"
 #include "tool/exit_codes.hpp"

@@ -112,6 +112,14 @@ result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_req
   }
 }
 
+result<answer> ask_for_links(const asking& with, std::chrono::milliseconds patience) {
+  auto said = ask(with, links_wish(), patience);
+  if (!said) return error(errc::refused, with.address + ": " + said.error().text);
+  if (const errc reason = reason_of(said->last); reason != errc::ok)
+    return error(reason, with.address + ": " + link::printable(said->last.text));
+  return said;
+}
+
 error unexpected(const wire::message& got) {
   if (const auto* refused = std::get_if<mesh::goodbye>(&got))
     return {errc::refused, "the peer says: " + link::printable(refused->text)};

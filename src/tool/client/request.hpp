@@ -52,6 +52,9 @@ struct answer {
 [[nodiscard]] result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_request& wish,
                                       std::chrono::milliseconds patience);
 
+/// Asks for the link matrix, which only a member in a view has. An error names the address.
+[[nodiscard]] result<answer> ask_for_links(const asking& with, std::chrono::milliseconds patience);
+
 /// A stream that the application of that member has accepted. It may send any amount.
 [[nodiscard]] result<std::unique_ptr<conversation>> open_stream(asking with, const std::string& member,
                                                                 const std::string& purpose);

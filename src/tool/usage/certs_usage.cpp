@@ -25,10 +25,8 @@ void describe_making(CLI::App& command, certs_request& where) {
       .add_option("--days", where.days,
                   "how long they are valid (default 3650 for an authority, 825 for a node)")
       ->check(CLI::Range(1, 365000));
-  command
-      .add_option("--ca-password-file", where.password_file,
-                  "file whose first line is the passphrase that encrypts the authority's key (AES-256)")
-      ->type_name("FILE");
+  add_text(command, "--ca-password-file", where.password_file, "FILE",
+           "file whose first line is the passphrase that encrypts the authority's key (AES-256)");
   command.add_option("--key", where.key, "kind of new keys: p256 (default), p384 or rsa (3072 bits)")
       ->check(CLI::IsMember({"p256", "p384", "rsa"}));
 }

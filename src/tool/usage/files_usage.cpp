@@ -11,8 +11,8 @@ void describe(CLI::App& command, history_request& log) {
       "What was rolled back is left out, and what the file has no end of is marked.\n"
       "Example: hauberk log /var/lib/db1/hauberk.history\n");
   command.add_option("FILE", log.file, "the file: gcache.name in the folder gcache.dir")->required();
-  command.add_option("--key-file", log.key_file, "the key of an encrypted file: gcache.encryption_key_file")
-      ->type_name("FILE");
+  add_text(command, "--key-file", log.key_file, "FILE",
+           "the key of an encrypted file: gcache.encryption_key_file");
   auto* json = command.add_flag("--json", log.json, "one JSON object");
   auto* messages =
       command.add_flag("--messages", log.messages, "print each message in a line, after its position");
@@ -29,10 +29,8 @@ void describe(CLI::App& command, position_request& position) {
       "with era 0 compare only the position. Leave out nodes that have missed a force or a restore.\n"
       "Example: hauberk position --config /etc/mysql/my.cnf\n");
   add_node_options(command, position);
-  command
-      .add_option("--recovered", position.recovered,
-                  "what mariadbd --wsrep-recover prints, or a program has saved")
-      ->type_name("UUID:POSITION");
+  add_text(command, "--recovered", position.recovered, "UUID:POSITION",
+           "what mariadbd --wsrep-recover prints, or a program has saved");
   command.add_flag("--json", position.json, "one JSON object");
 }
 
@@ -44,7 +42,7 @@ void describe(CLI::App& command, backup_request& backup) {
   command.add_option("FILE", backup.file, "the backup")->required();
   add_node_options(command, backup);
   command.add_flag("--check", backup.only_checks, "only verify an existing backup; this needs no options");
-  command.add_option("--key-file", backup.key_file, "the key of an encrypted backup")->type_name("FILE");
+  add_text(command, "--key-file", backup.key_file, "FILE", "the key of an encrypted backup");
   command.add_flag("--json", backup.json, "one JSON object");
 }
 

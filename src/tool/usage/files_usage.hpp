@@ -9,6 +9,12 @@
 
 namespace hauberk::tool {
 
+/// A flag with one value, which the help calls `type`.
+inline CLI::Option* add_text(CLI::App& command, const char* flag, std::string& value, const char* type,
+                             const char* meaning) {
+  return command.add_option(flag, value, meaning)->type_name(type);
+}
+
 /// A flag with one value, which may be repeated.
 inline CLI::Option* add_list(CLI::App& command, const char* flag, std::vector<std::string>& values,
                              const char* type, const char* meaning) {
@@ -20,8 +26,8 @@ template <typename Request>
 CLI::Option* add_node_options(CLI::App& command, Request& request) {
   CLI::Option* const options = add_list(command, "--options", request.options, "TEXT",
                                         "the node's options, as 'key=value; key=value'");
-  command.add_option("--config", request.config_file, "read this option file first; a my.cnf is one, too")
-      ->type_name("FILE");
+  add_text(command, "--config", request.config_file, "FILE",
+           "read this option file first; a my.cnf is one, too");
   return options;
 }
 
