@@ -19,11 +19,9 @@ struct known_lists {
   std::vector<crl_ptr> mine, others;
 };
 
-bool exists(const std::string& path) { return ::access(path.c_str(), F_OK) == 0; }
-
 result<known_lists> read_lists(const std::string& path, X509* ca) {
   known_lists made;
-  if (!exists(path)) return made;
+  if (::access(path.c_str(), F_OK) != 0) return made;
   const auto text = read_text(path);
   if (!text) return text.error();
   auto all = crls_in(*text, path);

@@ -98,9 +98,7 @@ result<ledger> ledger::parse(std::string_view text, const std::string& path) {
 }
 
 const ledger_entry* ledger::find(std::string_view serial) const {
-  const std::string wanted = canonical_serial(serial);
-  const auto at = std::find_if(entries_.begin(), entries_.end(),
-                               [&](const ledger_entry& one) { return one.serial == wanted; });
+  const auto at = std::ranges::find(entries_, canonical_serial(serial), &ledger_entry::serial);
   return at == entries_.end() ? nullptr : &*at;
 }
 
@@ -111,8 +109,7 @@ void ledger::add(const certificate& issued) {
 
 bool ledger::revoke(std::string_view serial, std::int64_t when, std::string_view reason) {
   const std::string wanted = canonical_serial(serial);
-  auto at = std::find_if(entries_.begin(), entries_.end(),
-                         [&](const ledger_entry& one) { return one.serial == wanted; });
+  auto at = std::ranges::find(entries_, wanted, &ledger_entry::serial);
   if (at == entries_.end()) at = entries_.insert(at, {wanted, "CN=unknown", when});
   if (at->revoked) return false;
   at->revoked = when;

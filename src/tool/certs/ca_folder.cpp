@@ -28,18 +28,13 @@ result<void> ca_folder::lock() {
     ::close(lock_);
     lock_ = -1;
   }
-  if (lock_ >= 0) {
-    sweep();
-    return {};
-  }
-  return error(errc::bad_file, "cannot open the folder '" + path_ + "': " + std::strerror(errno));
-}
-
-// Drafts may hold keys. Whoever wrote them held the lock and does not live any more.
-void ca_folder::sweep() const {
+  if (lock_ < 0)
+    return error(errc::bad_file, "cannot open the folder '" + path_ + "': " + std::strerror(errno));
+  // Drafts may hold keys. Whoever wrote them held the lock and does not live any more.
   std::error_code failure;
   for (fs::directory_iterator at(path_, failure), end; !failure && at != end; at.increment(failure))
     if (tls::is_draft(at->path().filename().string())) ::unlink(at->path().c_str());
+  return {};
 }
 
 std::string ca_folder::file(const std::string& name) const { return (fs::path(path_) / name).string(); }
@@ -89,6 +84,15 @@ result<std::vector<node_in_folder>> ca_folder::nodes() const {
   return made;
 }
 
+result<std::optional<authority_files>> ca_folder::issuer_of(const std::string& cert) const {
+  for (const authority_files& each : authorities()) {
+    const auto is_its = tls::is_issued_by(cert, each.pair.cert);
+    if (!is_its) return is_its.error();
+    if (*is_its) return std::optional(each);
+  }
+  return std::optional<authority_files>();
+}
+
 result<bool> ca_folder::is_revoked(const node_in_folder& node) const {
   for (const authority_files& each : authorities()) {
     const auto is_its = tls::is_issued_by(node.files.cert, each.pair.cert);
@@ -96,7 +100,7 @@ result<bool> ca_folder::is_revoked(const node_in_folder& node) const {
     if (!*is_its) continue;
     const auto book = tls::ledger::read(each.ledger);
     if (!book) return book.error();
-    const tls::ledger_entry* const known = book->find(tls::canonical_serial(node.card.is.serial));
+    const tls::ledger_entry* const known = book->find(node.card.is.serial);
     if (known != nullptr && known->revoked) return true;
   }
   return false;

@@ -10,6 +10,7 @@
 //   durable.txt                             is there if that command gives them pc.durable=yes
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -61,6 +62,8 @@ class ca_folder {
   /// Errors: bad_file, also for a PEM file that cannot be read.
   [[nodiscard]] result<std::vector<node_in_folder>> nodes() const;
 
+  /// The first of `authorities` that has issued the certificate in this file, if any has. Errors: bad_file.
+  [[nodiscard]] result<std::optional<authority_files>> issuer_of(const std::string& cert) const;
   /// Whether an authority that is there has revoked the certificate that this node has now. Errors: bad_file.
   [[nodiscard]] result<bool> is_revoked(const node_in_folder& node) const;
 
@@ -68,8 +71,6 @@ class ca_folder {
   result<void> note_issued(const authority_files& by, const tls::certificate& what) const;
 
  private:
-  void sweep() const;
-
   std::string path_, password_file_;
   int lock_ = -1;
 };

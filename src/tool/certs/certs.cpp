@@ -10,8 +10,6 @@
 #include "base/options.hpp"
 #include "tls/files/file_text.hpp"
 #include "tool/certs/ca_folder.hpp"
-#include "tool/exit_codes.hpp"
-#include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -26,21 +24,6 @@ std::string life_of(const tls::certificate& made, std::int64_t now, int days) {
   const bool is_cut = made.not_after < now + std::int64_t{days} * 86400;
   return "valid until " + tls::date_words(made.not_after) +
          (is_cut ? ", when its authority expires (a new one: hauberk certs rotate-ca begin)" : "");
-}
-
-result<void> make_authority(const certs_request& what, const ca_folder& folder, std::int64_t now) {
-  tls::ca_request request;
-  request.name = what.ca_name.empty() ? "hauberk-ca" : what.ca_name;
-  if (what.days > 0) request.days = what.days;
-  request.key = kind_of(what.key);
-  const tls::pair_files ca = folder.authority("ca").pair;
-  if (exists(ca.cert) && exists(ca.key))
-    return error(
-        errc::bad_file,
-        ca.key + " exists already: leave out --ca to use that authority, or name another folder with --dir");
-  if (const auto made = tls::make_ca(request, ca, now); !made) return made.error();
-  std::cout << "made " << ca.cert << " and " << ca.key << " (keep the key off the nodes)\n";
-  return {};
 }
 
 /// Checked for all before anything is made.
@@ -88,11 +71,9 @@ result<tls::certificate_card> find_node(const ca_folder& folder, const std::stri
   if (!read) return read.error();
   if (read->certificates.empty() || read->certificates.front().is_ca)
     return error(errc::bad_file, path + ": no node's certificate in it");
-  for (const authority_files& each : folder.authorities()) {
-    const auto ours = tls::is_issued_by(path, each.pair.cert);
-    if (!ours) return ours.error();
-    if (*ours) return read->certificates.front();
-  }
+  const auto by = folder.issuer_of(path);
+  if (!by) return by.error();
+  if (*by) return read->certificates.front();
   return error(errc::bad_file, path + ": issued by " + read->certificates.front().is.issuer +
                                    ", expected an authority of this folder: make a new certificate with "
                                    "certs --node in a folder of its own");
@@ -144,46 +125,53 @@ result<std::vector<std::string>> nodes_to_renew(const ca_folder& folder) {
 
 }  // namespace
 
-int failed(const error& why) { return logger("info").said(exit_code_of(why.code), "certs: " + why.text); }
+result<void> make_authority(const certs_request& how, const std::string& name, const tls::pair_files& into,
+                            std::int64_t now) {
+  tls::ca_request request{.name = name, .key = kind_of(how.key)};
+  if (how.days > 0) request.days = how.days;
+  if (const auto made = tls::make_ca(request, into, now); !made) return made.error();
+  std::cout << "made " << into.cert << " and " << into.key << " (keep the key off the nodes)\n";
+  return {};
+}
 
-int run_certs(const certs_request& what) {
+result<void> run_certs(const certs_request& what) {
   if (!what.ca && what.nodes.empty())
-    return logger("info").said(bad_usage,
-                               "certs: nothing to make: give --ca, --node NAME, or both (or one of renew, "
-                               "revoke, rotate-ca and show)");
+    return error(
+        errc::bad_option,
+        "nothing to make: give --ca, --node NAME, or both (or one of renew, revoke, rotate-ca and show)");
   for (const std::string& node : what.nodes)
-    if (auto good = check_names(node); !good) return failed(good.error());
+    if (auto good = check_names(node); !good) return good;
   std::error_code failure;
   std::filesystem::create_directories(what.folder, failure);
   if (failure)
-    return logger("info").said(bad_material,
-                               "certs: cannot make the folder '" + what.folder + "': " + failure.message());
+    return error(errc::bad_file, "cannot make the folder '" + what.folder + "': " + failure.message());
   ca_folder folder(what.folder, what.password_file);
-  if (auto good = folder.lock(); !good) return failed(good.error());
+  if (auto good = folder.lock(); !good) return good;
   const std::int64_t now = std::time(nullptr);
   if (what.ca) {
-    if (auto made = make_authority(what, folder, now); !made) return failed(made.error());
+    const tls::pair_files ca = folder.authority("ca").pair;
+    if (exists(ca.cert) && exists(ca.key))
+      return error(
+          errc::bad_file,
+          ca.key +
+              " exists already: leave out --ca to use that authority, or name another folder with --dir");
+    const std::string name = what.ca_name.empty() ? "hauberk-ca" : what.ca_name;
+    if (auto made = make_authority(what, name, ca, now); !made) return made;
   }
   for (const std::string& node : what.nodes)
-    if (auto made = make_one_node(what, node, folder, now); !made) return failed(made.error());
-  return done;
+    if (auto made = make_one_node(what, node, folder, now); !made) return made;
+  return {};
 }
 
-int run_renew(const certs_request& where, const renew_request& what) {
-  if (what.nodes.empty() != what.all)
-    return logger("info").said(bad_usage, "certs renew: give the nodes' names, or --all");
+result<void> run_renew(const certs_request& where, const renew_request& what) {
   ca_folder folder(where.folder, where.password_file);
-  if (auto good = folder.lock(); !good) return failed(good.error());
-  std::vector<std::string> names = what.nodes;
-  if (what.all) {
-    const auto all = nodes_to_renew(folder);
-    if (!all) return failed(all.error());
-    names = *all;
-  }
+  if (auto good = folder.lock(); !good) return good;
+  const auto names = what.all ? nodes_to_renew(folder) : what.nodes;
+  if (!names) return names.error();
   const std::int64_t now = std::time(nullptr);
-  for (const std::string& name : names)
-    if (auto made = renew_one(where, what, folder, name, now); !made) return failed(made.error());
-  return done;
+  for (const std::string& name : *names)
+    if (auto made = renew_one(where, what, folder, name, now); !made) return made;
+  return {};
 }
 
 }  // namespace hauberk::tool

@@ -1,6 +1,7 @@
 // `hauberk certs`: a certificate authority in a folder, and what it does for the nodes of a group.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -35,15 +36,16 @@ struct show_request {
   bool json = false;
 };
 
-/// Says why; the exit code for that.
-int failed(const error& why);
+/// Makes one in these files, and says so.
+result<void> make_authority(const certs_request& how, const std::string& name, const tls::pair_files& into,
+                            std::int64_t now);
 
-// Each returns the exit code. `where` has folder, days and key.
-int run_certs(const certs_request& what);
-int run_renew(const certs_request& where, const renew_request& what);
-int run_revoke(const certs_request& where, const revoke_request& what);
+// `where` has folder, days and key.
+result<void> run_certs(const certs_request& what);
+result<void> run_renew(const certs_request& where, const renew_request& what);
+result<void> run_revoke(const certs_request& where, const revoke_request& what);
 /// `step` is begin, switch or end.
-int run_rotate_ca(const certs_request& where, const std::string& step);
-int run_show(const certs_request& where, const show_request& what);
+result<void> run_rotate_ca(const certs_request& where, const std::string& step);
+result<void> run_show(const certs_request& where, const show_request& what);
 
 }  // namespace hauberk::tool

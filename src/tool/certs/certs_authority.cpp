@@ -10,8 +10,6 @@
 #include "tls/files/pem_file.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
-#include "tool/exit_codes.hpp"
-#include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -25,16 +23,6 @@ struct revoked {
   tls::certificate known = {};  ///< no fingerprint: by serial alone
 };
 
-result<authority_files> issuer_of(const ca_folder& folder, const std::string& cert) {
-  for (const authority_files& each : folder.authorities()) {
-    const auto ours = tls::is_issued_by(cert, each.pair.cert);
-    if (!ours) return ours.error();
-    if (*ours) return each;
-  }
-  return error(errc::bad_certificate,
-               cert + ": issued by no authority of " + folder.path() + ": only who issued it can revoke it");
-}
-
 result<std::vector<revoked>> by_file(const ca_folder& folder, const std::string& path) {
   const auto read = tls::inspect_file(path);
   if (!read) return read.error();
@@ -44,9 +32,12 @@ result<std::vector<revoked>> by_file(const ca_folder& folder, const std::string&
     return error(errc::bad_certificate, path + ": " + card.is.subject +
                                             " is an authority: it is not revoked but replaced (hauberk certs "
                                             "rotate-ca begin)");
-  const auto by = issuer_of(folder, path);
+  const auto by = folder.issuer_of(path);
   if (!by) return by.error();
-  return std::vector<revoked>{{card.is.serial, path + ", serial " + card.is.serial, *by, card.is}};
+  if (!*by)
+    return error(errc::bad_certificate, path + ": issued by no authority of " + folder.path() +
+                                            ": only who issued it can revoke it");
+  return std::vector<revoked>{{card.is.serial, path + ", serial " + card.is.serial, **by, card.is}};
 }
 
 result<std::vector<revoked>> by_serial(const ca_folder& folder, const std::string& text) {
@@ -75,9 +66,8 @@ result<std::vector<revoked>> by_name(const ca_folder& folder, const std::string&
     for (const tls::ledger_entry& one : book->entries()) {
       const bool is_its = one.subject == "/CN=" + name || one.subject.starts_with("/CN=" + name + ",");
       const bool is_named = is_its && one.expires > now && !one.revoked;
-      const bool is_in = std::any_of(made.begin(), made.end(), [&](const revoked& other) {
-        return tls::canonical_serial(other.serial) == one.serial;
-      });
+      const bool is_in = std::ranges::any_of(
+          made, [&](const revoked& other) { return tls::canonical_serial(other.serial) == one.serial; });
       if (is_named && !is_in) made.push_back({one.serial, name + ", serial " + one.serial, each});
     }
   }
@@ -109,9 +99,8 @@ result<void> check_shared(const ca_folder& folder, const std::vector<revoked>& t
     for (const node_in_folder& node : *nodes) {
       if (tls::canonical_serial(node.card.is.serial) != tls::canonical_serial(one.serial)) continue;
       const auto ours = tls::is_issued_by(node.files.cert, one.by.pair.cert);
-      const bool is_wanted = std::any_of(targets.begin(), targets.end(), [&](const revoked& other) {
-        return other.known.fingerprint == node.card.is.fingerprint;
-      });
+      const bool is_wanted = std::ranges::any_of(
+          targets, [&](const revoked& other) { return other.known.fingerprint == node.card.is.fingerprint; });
       if (!ours || !*ours || is_wanted) continue;
       sharers.push_back(node.files.cert);
     }
@@ -149,32 +138,6 @@ result<void> write_lists(const ca_folder& folder, int days, std::int64_t now) {
   return {};
 }
 
-result<void> revoke(const certs_request& where, const revoke_request& what) {
-  ca_folder folder(where.folder, where.password_file);
-  if (auto good = folder.lock(); !good) return good;
-  if (folder.authorities().empty())
-    return error(errc::bad_file,
-                 folder.authority("ca").pair.cert +
-                     ": no authority with its key in this folder: give --dir where ca.pem and "
-                     "ca-key.pem are");
-  const std::int64_t now = std::time(nullptr);
-  const auto targets = targets_of(folder, what.what, now);
-  if (!targets) return targets.error();
-  if (auto good = check_shared(folder, *targets); !good) return good;
-  for (const revoked& one : *targets)
-    if (auto noted = note_revoked(one, what.reason, now); !noted) return noted;
-  if (auto written = write_lists(folder, what.crl_days, now); !written) return written;
-  std::cout
-      << "copy it to one node that it does not revoke, name it in socket.ssl_crl there, and load it:\n"
-         "  at a MariaDB server: SET GLOBAL "
-         "wsrep_provider_options='socket.ssl_crl=FILE;socket.ssl_reload=1'\n"
-         "  at hauberk node or an arbitrator: send HUP\n"
-         "the others hear of it"
-      << (what.what.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n")
-      << "if this is the CA of a monitor's web clients, give it to hauberk monitor as --tls-crl instead\n";
-  return {};
-}
-
 // ---- rotate-ca ----
 
 /// "hauberk-ca" is followed by "hauberk-ca 2", that by "hauberk-ca 3".
@@ -199,19 +162,14 @@ result<void> begin_rotation(const certs_request& where, const ca_folder& folder,
   if (!read) return read.error();
   if (read->certificates.empty()) return error(errc::bad_file, ca.pair.cert + ": no certificate in it");
   if (!exists(next.pair.cert)) {
-    tls::ca_request request;
-    request.name = where.ca_name.empty() ? name_after(read->certificates.front().is.subject) : where.ca_name;
-    if ("CN=" + request.name == read->certificates.front().is.subject)
+    const std::string& subject = read->certificates.front().is.subject;
+    const std::string name = where.ca_name.empty() ? name_after(subject) : where.ca_name;
+    if ("CN=" + name == subject)
       return error(errc::bad_option,
-                   "--ca-name " + request.name +
+                   "--ca-name " + name +
                        ": the new authority needs another name than the old one, or neither "
                        "people nor revocation lists can tell them apart");
-    if (where.days > 0) request.days = where.days;
-    if (where.key == "p384") request.key = tls::key_kind::p384;
-    if (where.key == "rsa") request.key = tls::key_kind::rsa3072;
-    const auto made = tls::make_ca(request, next.pair, now);
-    if (!made) return made.error();
-    std::cout << "made " << next.pair.cert << " and " << next.pair.key << " (keep the key off the nodes)\n";
+    if (auto made = make_authority(where, name, next.pair, now); !made) return made;
   }
   if (auto made = tls::bundle({ca.pair.cert, next.pair.cert}, folder.bundle()); !made) return made;
   if (exists(folder.crl())) {
@@ -289,18 +247,37 @@ result<void> end_rotation(const ca_folder& folder) {
 
 }  // namespace
 
-int run_revoke(const certs_request& where, const revoke_request& what) {
-  const auto finished = revoke(where, what);
-  return finished ? done : failed(finished.error());
+result<void> run_revoke(const certs_request& where, const revoke_request& what) {
+  ca_folder folder(where.folder, where.password_file);
+  if (auto good = folder.lock(); !good) return good;
+  if (folder.authorities().empty())
+    return error(errc::bad_file,
+                 folder.authority("ca").pair.cert +
+                     ": no authority with its key in this folder: give --dir where ca.pem and "
+                     "ca-key.pem are");
+  const std::int64_t now = std::time(nullptr);
+  const auto targets = targets_of(folder, what.what, now);
+  if (!targets) return targets.error();
+  if (auto good = check_shared(folder, *targets); !good) return good;
+  for (const revoked& one : *targets)
+    if (auto noted = note_revoked(one, what.reason, now); !noted) return noted;
+  if (auto written = write_lists(folder, what.crl_days, now); !written) return written;
+  std::cout
+      << "copy it to one node that it does not revoke, name it in socket.ssl_crl there, and load it:\n"
+         "  at a MariaDB server: SET GLOBAL "
+         "wsrep_provider_options='socket.ssl_crl=FILE;socket.ssl_reload=1'\n"
+         "  at hauberk node or an arbitrator: send HUP\n"
+         "the others hear of it"
+      << (what.what.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n")
+      << "if this is the CA of a monitor's web clients, give it to hauberk monitor as --tls-crl instead\n";
+  return {};
 }
 
-int run_rotate_ca(const certs_request& where, const std::string& step) {
+result<void> run_rotate_ca(const certs_request& where, const std::string& step) {
   ca_folder folder(where.folder, where.password_file);
-  if (auto good = folder.lock(); !good) return failed(good.error());
-  const auto finished = step == "begin"    ? begin_rotation(where, folder, std::time(nullptr))
-                        : step == "switch" ? switch_authority(folder)
-                                           : end_rotation(folder);
-  return finished ? done : failed(finished.error());
+  if (auto good = folder.lock(); !good) return good;
+  if (step == "begin") return begin_rotation(where, folder, std::time(nullptr));
+  return step == "switch" ? switch_authority(folder) : end_rotation(folder);
 }
 
 }  // namespace hauberk::tool

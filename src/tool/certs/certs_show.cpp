@@ -5,9 +5,7 @@
 #include "base/format.hpp"
 #include "tool/certs/ca_folder.hpp"
 #include "tool/certs/certs.hpp"
-#include "tool/exit_codes.hpp"
 #include "tool/json_line.hpp"
-#include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -155,22 +153,17 @@ void print_json(const shown_crl& one) {
 
 }  // namespace
 
-int run_show(const certs_request& where, const show_request& what) {
-  std::vector<std::string> files = what.files;
-  if (files.empty()) {
-    const auto all = ca_folder(where.folder).pem_files();
-    if (!all) return failed(all.error());
-    files = *all;
-  }
-  const auto all = gather(files, !what.files.empty());
-  if (!all) return failed(all.error());
+result<void> run_show(const certs_request& where, const show_request& what) {
+  const auto files = what.files.empty() ? ca_folder(where.folder).pem_files() : what.files;
+  if (!files) return files.error();
+  const auto all = gather(*files, !what.files.empty());
+  if (!all) return all.error();
   if (all->certificates.empty() && all->crls.empty())
-    return logger("info").said(
-        bad_material, "certs: no PEM certificate or CRL in " + where.folder + ": give files, or --dir");
+    return error(errc::bad_file, "no PEM certificate or CRL in " + where.folder + ": give files, or --dir");
   const std::int64_t now = std::time(nullptr);
   for (const auto& one : all->certificates) what.json ? print_json(one, now) : print(one, now);
   for (const auto& one : all->crls) what.json ? print_json(one) : print(one, now);
-  return done;
+  return {};
 }
 
 }  // namespace hauberk::tool

@@ -122,7 +122,7 @@ result<void> note_if_missing(const ca_folder& authority, const node_in_folder& n
   if (!is_its) return is_its.error();
   const auto book = tls::ledger::read(ca.ledger);
   if (!book) return book.error();
-  if (!*is_its || book->find(tls::canonical_serial(node.card.is.serial)) != nullptr) return {};
+  if (!*is_its || book->find(node.card.is.serial) != nullptr) return {};
   return authority.note_issued(ca, node.card.is);
 }
 

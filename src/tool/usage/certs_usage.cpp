@@ -1,11 +1,14 @@
 #include "tool/usage/certs_usage.hpp"
 
 #include "authority/ledger.hpp"
+#include "tool/exit_codes.hpp"
+#include "tool/log.hpp"
+#include "tool/usage/files_usage.hpp"
 
 namespace hauberk::tool {
-namespace {
 
-void describe_making(CLI::App& command, certs_request& where) {
+void describe(CLI::App& command, certs_command& certs) {
+  certs_request& where = certs.where;
   command.footer(
       "Writes ca.pem and ca-key.pem, and for each node NAME.pem and NAME-key.pem. Keys are EC P-256,\n"
       "unless --key says otherwise, and have mode 0600. Certificates have the names as SAN, both extended\n"
@@ -29,12 +32,7 @@ void describe_making(CLI::App& command, certs_request& where) {
            "file whose first line is the passphrase that encrypts the authority's key (AES-256)");
   command.add_option("--key", where.key, "kind of new keys: p256 (default), p384 or rsa (3072 bits)")
       ->check(CLI::IsMember({"p256", "p384", "rsa"}));
-}
 
-}  // namespace
-
-void describe(CLI::App& command, certs_command& certs) {
-  describe_making(command, certs.where);
   certs.renew =
       command.add_subcommand("renew", "replace keys and certificates by new ones with the same names");
   certs.renew->footer(
@@ -54,8 +52,8 @@ void describe(CLI::App& command, certs_command& certs) {
       "member as socket.ssl_crl: within seconds the revoked nodes lose all their links. For web clients,\n"
       "give it to hauberk monitor as --tls-crl. Example:\n"
       "  hauberk certs revoke db2 --reason keyCompromise --dir certs\n");
-  std::vector<std::string> reasons;
-  for (const auto& one : hauberk::tls::revocation_reasons) reasons.emplace_back(one);
+  const std::vector<std::string> reasons(std::begin(tls::revocation_reasons),
+                                         std::end(tls::revocation_reasons));
   certs.revoke->add_option("--reason", certs.revocation.reason, "why, for those who read the list")
       ->check(CLI::IsMember(reasons));
   certs.revoke->add_option("--crl-days", certs.revocation.crl_days, "when the next list is due")
@@ -82,11 +80,14 @@ void describe(CLI::App& command, certs_command& certs) {
 }
 
 int run(const certs_command& certs) {
-  if (certs.renew->parsed()) return run_renew(certs.where, certs.renewal);
-  if (certs.revoke->parsed()) return run_revoke(certs.where, certs.revocation);
-  if (certs.rotate->parsed()) return run_rotate_ca(certs.where, certs.step);
-  if (certs.show->parsed()) return run_show(certs.where, certs.shown);
-  return run_certs(certs.where);
+  if (certs.renew->parsed() && certs.renewal.nodes.empty() != certs.renewal.all)
+    return logger("info").said(bad_usage, "certs renew: give the nodes' names, or --all");
+  const result<void> good = certs.renew->parsed()    ? run_renew(certs.where, certs.renewal)
+                            : certs.revoke->parsed() ? run_revoke(certs.where, certs.revocation)
+                            : certs.rotate->parsed() ? run_rotate_ca(certs.where, certs.step)
+                            : certs.show->parsed()   ? run_show(certs.where, certs.shown)
+                                                     : run_certs(certs.where);
+  return good ? done : logger("info").said(exit_code_of(good.error().code), "certs: " + good.error().text);
 }
 
 }  // namespace hauberk::tool
