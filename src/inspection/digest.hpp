@@ -13,9 +13,6 @@ namespace hauberk::tls {
 class digest {
  public:
   digest();
-  digest(digest&&) noexcept = default;
-  digest& operator=(digest&&) noexcept = default;
-  ~digest() = default;
 
   void add(std::span<const std::byte> bytes);
   /// Of all bytes so far, in lower-case hex; more may follow.

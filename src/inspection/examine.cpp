@@ -16,6 +16,7 @@
 #include "tls/files/material.hpp"
 #include "tls/trust/anchors.hpp"
 #include "tls/trust/revocation.hpp"
+#include "tls/trust/validity.hpp"
 #include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
@@ -26,10 +27,6 @@ constexpr std::int64_t soon_days = 7;             // a revocation list wants a s
 constexpr int security_bits_min = 112;            // what the node itself asks for: RSA 2048, no SHA-1
 constexpr std::size_t counted_serial_digits = 4;  // shorter ones were not drawn at random
 constexpr std::size_t anchors_shown_max = 8;      // of trust anchors that are no news
-
-finding good(std::string check, std::string got) {
-  return {grade::good, std::move(check), {}, std::move(got)};
-}
 
 class examination {
  public:
@@ -58,6 +55,7 @@ class examination {
  private:
   void add(finding one) { all_.push_back(std::move(one)); }
   [[nodiscard]] bool is_strict() const { return from_.rules == profile::strict; }
+  [[nodiscard]] const std::vector<certificate_card>& in_use() const { return chain_.empty() ? own_ : chain_; }
 
   void examine_files();
   void examine_mode(const char* option, const std::string& path, bool is_secret);
@@ -234,7 +232,7 @@ void examination::examine_name() {
 
 void examination::examine_strength() {
   std::vector<std::string> weak;
-  for (const certificate_card& one : chain_.empty() ? own_ : chain_) {
+  for (const certificate_card& one : in_use()) {
     if (one.security_bits < security_bits_min) weak.push_back(one.is.subject + ": " + one.key);
     const bool is_old = one.signature.find("sha1") != std::string::npos ||
                         one.signature.find("SHA1") != std::string::npos ||
@@ -256,10 +254,9 @@ bool has(const std::vector<certificate_card>& all, const certificate_card& one) 
 }
 
 void examination::examine_life() {
-  const std::vector<certificate_card>& used = chain_.empty() ? own_ : chain_;
-  const certificate_card* first = &used.front();
-  for (const certificate_card& one : used) {
-    const bool is_own = &one == &used.front();
+  const certificate_card* first = &in_use().front();
+  for (const certificate_card& one : in_use()) {
+    const bool is_own = &one == &in_use().front();
     const bool is_anchor = !is_own && has(anchors_, one);
     finding about = examine_dates((is_own      ? "certificate "
                                    : is_anchor ? "trust anchor "
@@ -279,12 +276,11 @@ void examination::examine_life() {
 
 /// What is on file and not in our chain: other members' certificates may need it, or nobody does.
 void examination::examine_unused() {
-  const std::vector<certificate_card>& used = chain_.empty() ? own_ : chain_;
   std::size_t others = 0;
   for (const auto& [all, option] :
        {std::pair{&own_, "socket.ssl_cert"}, std::pair{&anchors_, "socket.ssl_ca"}}) {
     for (const certificate_card& one : *all) {
-      if (has(used, one)) continue;
+      if (has(in_use(), one)) continue;
       const bool is_anchor = all == &anchors_;
       const std::string whose = (is_anchor ? "trust anchor " : "CA certificate ") + one.is.subject;
       finding about = examine_dates(whose, one.is, now_);
@@ -318,11 +314,8 @@ void examination::examine_serial() {
 
 void examination::examine_lists() {
   if (from_.crl_file.empty())
-    return add({grade::good,
-                "crl",
-                {},
-                "no socket.ssl_crl: this node has only the lists that its peers pass on",
-                "to be ready: hauberk certs revoke makes one"});
+    return add(good("crl", "no socket.ssl_crl: this node has only the lists that its peers pass on",
+                    "to be ready: hauberk certs revoke makes one"));
   const auto lists = lists_in_force();
   if (!lists || lists->empty())
     return add({grade::bad, "crl", "revocation lists",
@@ -331,8 +324,7 @@ void examination::examine_lists() {
   for (const crl_card& list : *lists) examine_list(list);
   if (read_ && read_->shared_pair) return;
   for (const certificate_card& anchor : anchors_) {
-    const bool is_covered = std::any_of(lists->begin(), lists->end(),
-                                        [&](const crl_card& one) { return one.issuer == anchor.is.subject; });
+    const bool is_covered = std::ranges::count(*lists, anchor.is.subject, &crl_card::issuer) != 0;
     if (is_covered || !anchor.is_ca) continue;
     add({is_strict() ? grade::bad : grade::warning, "crl", "a list of each trust anchor",
          "none of " + anchor.is.subject, "add that CA's list to " + from_.crl_file,
@@ -416,10 +408,8 @@ void examination::examine_algorithms() {
     add(good("versions", "TLS 1.3"));
   }
   const std::string here = OpenSSL_version(OPENSSL_VERSION);
-  auto lacking = missing(spoken->suites,
-                         [](SSL_CTX* on, const char* name) { return SSL_CTX_set_ciphersuites(on, name); });
-  const auto lacking_12 = missing(
-      spoken->ciphers, [](SSL_CTX* on, const char* name) { return SSL_CTX_set_cipher_list(on, name); });
+  auto lacking = missing(spoken->suites, SSL_CTX_set_ciphersuites);
+  const auto lacking_12 = missing(spoken->ciphers, SSL_CTX_set_cipher_list);
   lacking.insert(lacking.end(), lacking_12.begin(), lacking_12.end());
   if (lacking.empty()) {
     add(good("ciphers", base::join(spoken->written, ":")));
@@ -460,6 +450,28 @@ void examination::examine_start() {
 }
 
 }  // namespace
+
+finding examine_dates(const std::string& whose, const certificate& of, std::int64_t now) {
+  const auto ahead = warnings_before_end(of);
+  const std::string expected = whose + " to be valid, and for " + span_words(ahead.back()) + " more";
+  const auto fault = [&](grade how, const char* verb, const std::string& got, std::string change) {
+    const char* const article = whose.starts_with("the ") ? "" : "the ";
+    return finding{how, "dates", expected, got, std::move(change), article + whose + verb + got};
+  };
+  if (now < of.not_before)
+    return fault(grade::bad, " is ",
+                 "not valid before " + date_text(of.not_before) + ", in " + span_words(of.not_before - now),
+                 "check the clock here (it says " + date_text(now) + "), or wait");
+  const std::int64_t left = of.not_after - now;
+  if (left <= 0)
+    return fault(grade::bad, " ", "expired on " + date_text(of.not_after) + ", " + span_words(-left) + " ago",
+                 "renew it with `hauberk certs renew`");
+  if (left < ahead.back())
+    return fault(
+        grade::warning, " ", "expires on " + date_text(of.not_after) + ", in " + span_words(left),
+        left < ahead[1] ? "renew it now with `hauberk certs renew`" : "renew it with `hauberk certs renew`");
+  return good("dates", whose + " is valid until " + date_text(of.not_after) + ", for " + span_words(left));
+}
 
 std::vector<finding> examine(const settings& from, const std::string& name, std::int64_t now) {
   return examination(from, name, now).run();

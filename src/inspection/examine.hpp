@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "inspection/inspect.hpp"
@@ -27,6 +28,14 @@ struct finding {
   /// such a sentence.
   std::string problem = {};
 };
+
+[[nodiscard]] inline finding good(std::string check, std::string got, std::string remark = {}) {
+  return {grade::good, std::move(check), {}, std::move(got), std::move(remark)};
+}
+/// One that has nothing to expect: `problem` is a sentence for people.
+[[nodiscard]] inline finding warning(std::string check, std::string problem, std::string change = {}) {
+  return {grade::warning, std::move(check), {}, std::move(problem), std::move(change)};
+}
 
 /// Files, key, chain, usage, name, strength, dates, serial, revocation lists, versions, ciphers and groups of
 /// the node called `name`, in this order; last, whether a node starts with all this.

@@ -3,7 +3,7 @@
 #pragma once
 
 #include <cstddef>
-#include <memory>
+#include <functional>
 #include <span>
 #include <string>
 #include <vector>
@@ -12,26 +12,14 @@
 
 namespace hauberk::tls {
 
-class glimpse {
- public:
-  glimpse();
-  glimpse(glimpse&&) noexcept;
-  glimpse& operator=(glimpse&&) noexcept;
-  ~glimpse();
-
-  /// Bytes for the server; call at first and after each input, and send all of it.
-  [[nodiscard]] std::vector<std::byte> take_output();
-  void handle_input(std::span<const std::byte> bytes);
-  /// There is nothing more to learn.
-  [[nodiscard]] bool is_done() const;
-
-  [[nodiscard]] std::vector<certificate_card> chain() const;  ///< the server's own first; empty = none seen
-  [[nodiscard]] std::string version() const;                  ///< "TLSv1.3"; empty before one was agreed on
-  [[nodiscard]] std::string cipher() const;
-
- private:
-  struct machine;
-  std::unique_ptr<machine> machine_;
+struct glimpse {
+  std::vector<certificate_card> chain;  ///< the server's own first; empty = none seen
+  std::string version, cipher;          ///< such as "TLSv1.3"; they count only with a chain
 };
+
+/// Goes on with a handshake until there is nothing more to learn. `send` is false if not all could be sent,
+/// and `receive` gives 0 if nothing more comes.
+[[nodiscard]] glimpse take_glimpse(const std::function<bool(std::span<const std::byte>)>& send,
+                                   const std::function<std::size_t(std::span<std::byte>)>& receive);
 
 }  // namespace hauberk::tls

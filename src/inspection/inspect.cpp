@@ -62,7 +62,6 @@ certificate_card card_of(X509* from) {
   made.security_bits = key == nullptr ? 0 : EVP_PKEY_get_security_bits(key);
   const char* signature = OBJ_nid2ln(X509_get_signature_nid(from));
   made.signature = signature == nullptr ? "unknown" : signature;
-  made.version = static_cast<int>(X509_get_version(from)) + 1;
   made.is_ca = X509_check_ca(from) != 0;
   made.is_self_signed = X509_self_signed(from, 1) == 1;
   made.has_san = X509_get_ext_by_NID(from, NID_subject_alt_name, -1) >= 0;
@@ -137,8 +136,7 @@ std::vector<std::vector<std::size_t>> shared_serials(const std::vector<certifica
 
 const revoked_card* find_revoked(const crl_card& list, const certificate_card& of) {
   if (list.issuer != of.is.issuer) return nullptr;
-  const auto at = std::find_if(list.revoked.begin(), list.revoked.end(),
-                               [&](const revoked_card& one) { return one.serial == of.is.serial; });
+  const auto at = std::ranges::find(list.revoked, of.is.serial, &revoked_card::serial);
   return at == list.revoked.end() ? nullptr : &*at;
 }
 

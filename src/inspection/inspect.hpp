@@ -18,7 +18,6 @@ struct certificate_card {
   std::string key;                     ///< "EC P-256", "RSA 2048"
   int security_bits = 0;               ///< of the key, NIST's measure: 112 is RSA 2048
   std::string signature;               ///< "ecdsa-with-SHA256"
-  int version = 3;
   bool is_ca = false;
   bool is_self_signed = false;
   bool has_san = false;

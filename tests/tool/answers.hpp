@@ -6,7 +6,8 @@
 #include <vector>
 
 #include "tool/admin/status_table.hpp"
-#include "tool/monitor/model/one_look.hpp"
+#include "tool/monitor/model/findings.hpp"
+#include "tool/monitor/model/group_model.hpp"
 
 namespace hauberk::tool {
 
@@ -22,9 +23,10 @@ inline status_table status_for(const std::vector<answer>& answers, std::size_t m
                         .name = one.name,
                         .last = std::make_shared<const monitor::reading>(monitor::reading{one, 0, {}}),
                         .problem = {}});
-  const monitor::expectations expected{.group = "g", .members = members};
-  return status_of(answers.front(), monitor::snapshot_of(contacts, expected, 1000 * time_of_answers),
-                   as_json);
+  monitor::snapshot group =
+      monitor::group_model({.group = "g", .members = members}).update(contacts, 1000 * time_of_answers);
+  group.findings = monitor::findings_of(group);
+  return status_of(answers.front(), group, as_json);
 }
 
 }  // namespace hauberk::tool

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "tool/answers.hpp"
+#include "tool/monitor/model/one_look.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -165,7 +166,7 @@ TEST(StatusTable, WhatAMemberSaysSteersNoTerminalAndNoNumberOverflows) {
   said.members[2].not_after = 1;
   said.members[1].fingerprint.clear();  // plaintext, or its link is gone
   said.name = "\x1b]0;x\x07";
-  const std::string text = status_of(said, monitor::look_once({}, said, {}, {}), false).text;
+  const std::string text = status_of(said, monitor::look_once({}, {}, said, 0, 0), false).text;
   EXPECT_THAT(text, AllOf(Not(HasSubstr("\x1b")), Not(HasSubstr("\x07")), HasSubstr("17592186044416 MiB"),
                           HasSubstr("  1  -                 leads"),
                           HasSubstr("the certificate of dé3 has expired")));

@@ -2,7 +2,6 @@
 #include <poll.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <cstdlib>
@@ -45,7 +44,8 @@ class status_reader {
     const bool has_enough = what_.members > 0 && said->members.size() >= what_.members;
     const absent_peers absent =
         has_enough ? absent_peers{} : find_absent_peers(node->inside(), what_.peer, *said);
-    const monitor::snapshot group = look_at_all(node->inside(), *with, *said, absent);
+    const monitor::snapshot group =
+        monitor::look_once(node->inside(), *with, *said, what_.members, absent.count);
     const status_table made = status_of(std::move(*said), group, what_.json, absent);
     const std::lock_guard whole(printing_);
     out_.add((is_first_ || what_.json ? "" : "\n") + made.text);
@@ -72,20 +72,6 @@ class status_reader {
   }
 
  private:
-  /// The configured peers are asked only if the members are not all of them: one may be waiting to join.
-  [[nodiscard]] monitor::snapshot look_at_all(const config::values& node, const asking& with,
-                                              const answer& first, const absent_peers& absent) const {
-    const bool lacks_members =
-        absent.count != 0 || first.members.size() < std::max<std::size_t>(what_.members, 1);
-    const monitor::expectations expected{
-        .group = with.who.mine.group,
-        .is_mariadb = node.is_server,
-        .members = what_.members != 0 || lacks_members ? what_.members : first.members.size(),
-        .warn_days = monitor::usual_warn_days,
-        .absent_peers = absent.count};
-    return monitor::look_once(with, first, lacks_members ? node.peers : std::vector<std::string>(), expected);
-  }
-
   int say(int code, const std::string& line) {
     const std::lock_guard whole(printing_);
     return log_.said(code, line);

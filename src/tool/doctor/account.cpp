@@ -73,7 +73,7 @@ std::vector<tls::finding> examine_access(const std::string& account, const std::
                                  account, path),
                      fmt::format("the user {} cannot read {}", account, file)});
   }
-  if (found.empty()) found.push_back({tls::grade::good, "account", {}, account + " can read the files"});
+  if (found.empty()) found.push_back(tls::good("account", account + " can read the files"));
   return found;
 }
 

@@ -168,25 +168,20 @@ compared_servers compare_servers(const asking& with, const answer& members, bool
   for (const auto& [object, difference] : last.differences) {
     if (++named > named_max) break;
     if (compared.do_differ)
-      compared.findings.push_back({tls::grade::warning, "data", {}, difference});
+      compared.findings.push_back(tls::warning("data", difference));
     else
       compared.remarks.push_back("not compared, because DDL ran meanwhile: " + link::printable(object));
   }
   if (compared.do_differ)
-    compared.findings.push_back(
-        {tls::grade::warning,
-         "data",
-         {},
-         fmt::format("the servers differ in {} of their objects", last.differences.size()),
-         "stop the writes to those, and see 'Compare the servers' in the manual"});
+    compared.findings.push_back(tls::warning(
+        "data", fmt::format("the servers differ in {} of their objects", last.differences.size()),
+        "stop the writes to those, and see 'Compare the servers' in the manual"));
   if (last.differences.empty())
     compared.findings.push_back(
-        {tls::grade::good,
-         "data",
-         {},
-         fmt::format("{} have the same definitions, accounts and {}", base::join(last.servers, ", "),
-                     has_all_rows ? "rows" : "first and last rows"),
-         has_all_rows ? "" : "--rows compares all rows"});
+        tls::good("data",
+                  fmt::format("{} have the same definitions, accounts and {}", base::join(last.servers, ", "),
+                              has_all_rows ? "rows" : "first and last rows"),
+                  has_all_rows ? "" : "--rows compares all rows"));
   return compared;
 }
 

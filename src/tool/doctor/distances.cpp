@@ -36,10 +36,8 @@ void examine_weights(std::span<const mesh::member_report> members, std::vector<t
          "the group has no quorum if it loses " + base::join(vital, " or ")});
   else if (is_certain)
     findings.push_back(
-        {tls::grade::good,
-         "segments",
-         {},
-         fmt::format("the quorum survives the loss of any one of the {} segments", weights.size())});
+        tls::good("segments",
+                  fmt::format("the quorum survives the loss of any one of the {} segments", weights.size())));
 }
 
 /// A heartbeat and its acknowledgement each wait up to one period. The limit is `member_state::stale_after`.
@@ -84,7 +82,7 @@ void examine_timeouts(std::span<const mesh::member_report> members, const engine
     findings.push_back({tls::grade::warning, "timeouts", "timeouts that fit " + longest, timeouts,
                         timeout_advice(timing, round_trip), timeouts + " are too short for " + longest});
   else if (has_segments(members))
-    findings.push_back({tls::grade::good, "timeouts", {}, "they fit " + longest});
+    findings.push_back(tls::good("timeouts", "they fit " + longest));
 }
 
 }  // namespace

@@ -8,16 +8,16 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <ctime>
 #include <filesystem>
 #include <iostream>
-#include <sstream>
 
 #include "api/options/values.hpp"
 #include "base/format.hpp"
 #include "engine/history_file/history_opening.hpp"
+#include "engine/ram_disks.hpp"
 #include "hauberk/config.hpp"
-#include "inspection/digest.hpp"
 #include "inspection/examine.hpp"
 #include "tool/admin/absent_peers.hpp"
 #include "tool/admin/server_folder.hpp"
@@ -25,11 +25,9 @@
 #include "tool/client/request.hpp"
 #include "tool/doctor/account.hpp"
 #include "tool/doctor/differences.hpp"
-#include "tool/doctor/disks.hpp"
 #include "tool/doctor/distances.hpp"
 #include "tool/doctor/in_force.hpp"
 #include "tool/doctor/own_address.hpp"
-#include "tool/doctor/sentences.hpp"
 #include "tool/doctor/server_settings.hpp"
 #include "tool/doctor/tables.hpp"
 #include "tool/doctor/visit.hpp"
@@ -47,6 +45,22 @@ using tls::finding;
 using tls::grade;
 
 constexpr std::array grades = {"good", "warning", "bad"};
+
+std::string with_full_stop(std::string text) {
+  while (text.ends_with(' ')) text.pop_back();
+  if (!text.ends_with('.') && !text.ends_with('?')) text += '.';
+  return text;
+}
+
+/// What follows the name of the check. Unless the finding is good, these are sentences: what is wrong, and
+/// then what to do. The first keeps its small letter, since it may begin with a name.
+std::string sentences_of(const finding& one) {
+  if (one.how == grade::good) return one.change.empty() ? one.got : one.got + " (" + one.change + ")";
+  std::string problem = with_full_stop(one.problem.empty() ? one.got : one.problem);
+  if (one.change.empty()) return problem;
+  const auto capital = static_cast<char>(std::toupper(static_cast<unsigned char>(one.change.front())));
+  return problem + ' ' + with_full_stop(capital + one.change.substr(1));
+}
 
 /// Prints and counts. Text waits for `sum_up`, so that the worst comes first.
 class report {
@@ -78,8 +92,8 @@ class report {
   void add_policy(const std::string& text, const std::string& digest) {
     if (json_) return print({{"event", "policy"}, {"digest", digest}, {"text", text}});
     policy_ = "         policy, the same at all members; digest " + digest + '\n';
-    std::istringstream lines(text);
-    for (std::string line; std::getline(lines, line);) policy_ += "           " + line + '\n';
+    for (const std::string_view line : base::split(text, '\n'))
+      policy_ += fmt::format("           {}\n", line);
   }
   /// A check that could not be made is neither good nor a fault.
   void add_remark(const std::string& text) {
@@ -149,12 +163,10 @@ finding examine_clock(std::int64_t now) {
   timex about{};
   const std::string time = tls::date_words(now);
   if (::adjtimex(&about) == TIME_ERROR || (about.status & STA_UNSYNC) != 0)
-    return {grade::warning,
-            "clock",
-            {},
-            "no time service sets this clock, which says " + time,
-            "run chrony or systemd-timesyncd, since this clock decides whether a certificate is valid"};
-  return {grade::good, "clock", {}, time + ", kept by a time service"};
+    return tls::warning(
+        "clock", "no time service sets this clock, which says " + time,
+        "run chrony or systemd-timesyncd, since this clock decides whether a certificate is valid");
+  return tls::good("clock", time + ", kept by a time service");
 }
 
 /// The group's policy, where the state file has it, goes before the options.
@@ -171,13 +183,12 @@ void examine_policy(const own_policy& by, const std::string& folder, report& int
         {grade::bad, "policy", whose, by.problem->text, "correct that, or set those options at all nodes",
          fmt::format("this node cannot follow the group's policy (number {}, from {}): {}", by.number, folder,
                      by.problem->text)});
-  into.add(report::here, {grade::good,
-                          "policy",
-                          {},
-                          whose + (by.difference.empty()
+  into.add(
+      report::here,
+      tls::good("policy", whose + (by.difference.empty()
                                        ? ""
                                        : "; the options ('here') differ from the group's policy ('there'): " +
-                                             by.difference)});
+                                             by.difference)));
 }
 
 void examine_options(const config::values& values, report& into) {
@@ -205,10 +216,9 @@ void examine_history(const config::values& values, report& into) {
   const auto warnings =
       engine::check_history_keys(values.history_dir + "/" + values.history_name, values.encryption);
   if (!warnings) return into.add(report::here, {grade::bad, "history", {}, warnings.error().text});
-  for (const std::string& line : *warnings) into.add(report::here, {grade::warning, "history", {}, line});
+  for (const std::string& line : *warnings) into.add(report::here, tls::warning("history", line));
   if (values.encryption.is_on)
-    into.add(report::here,
-             {grade::good, "history", {}, "encrypted with the key in " + values.encryption.key_file});
+    into.add(report::here, tls::good("history", "encrypted with the key in " + values.encryption.key_file));
 }
 
 // Without the position of the tables, only what the other files show is found.
@@ -294,12 +304,16 @@ engine::durable_places places_of(const config::values& values, const server_find
 void examine_durable_files(const engine::durable_places& places, bool is_durable, running_node node,
                            report& into) {
   if (!is_durable && !replica::wants_durability(node.greeting.policy_text)) return;
-  const std::vector<finding> by_options = examine_disks(places);
-  for (const finding& one : by_options) into.add(report::here, one);
-  if (!by_options.empty()) return;
-  for (const finding& one :
-       examine_disks({node.facts[engine::fact::history_file], node.facts[engine::fact::state_dir], {}}))
-    into.add(report::running, one);
+  const auto warn_of_ram_disks = [&](const char* where, const engine::durable_places& among) {
+    const auto found = engine::find_ram_disks(among);
+    for (const engine::ram_disk_use& one : found)
+      into.add(where,
+               tls::warning("disk", one.what, one.remedy + ", or a power cut can lose acknowledged commits"));
+    return !found.empty();
+  };
+  if (warn_of_ram_disks(report::here, places)) return;
+  warn_of_ram_disks(report::running,
+                    {node.facts[engine::fact::history_file], node.facts[engine::fact::state_dir], {}});
 }
 
 void examine_running(const config& options, const running_node& node, const server_findings& server,
@@ -326,7 +340,7 @@ finding examine_own_address(const config::values& node, const visitor& who, cons
   if (!listens_at(node, peer))
     for (const finding& one : visit(who, peer))
       if (one.check == "member" && one.how == grade::bad) return one;
-  return {grade::good, "reach", {}, "this node's own address"};
+  return tls::good("reach", "this node's own address");
 }
 
 /// All of gmcast.peers. One that is not there is no fault: the group may be about to start.
@@ -368,9 +382,8 @@ void add_findings(const monitor::snapshot& group, const std::string& absent_self
         (!absent_self.empty() && one.subject == absent_self))
       continue;
     const bool is_lag = one.kind == "member_lagging" || one.kind == "member_slow";
-    into.add(
-        "group",
-        {grade::warning, is_lag ? "lag" : one.kind, {}, one.title + ". " + one.detail + " " + one.advice});
+    into.add("group",
+             tls::warning(is_lag ? "lag" : one.kind, one.title + ". " + one.detail + " " + one.advice));
     if (one.is_outage) into.note_trouble_of_group(one.title);
   }
 }
@@ -393,15 +406,8 @@ void examine_group(const config::values& node, bool is_running, visitor who,
     const auto said = ask({who, address}, links_wish(wire::node_report_wanted), who.patience);
     if (!said || (!said->last.group && reason_of(said->last) != errc::not_primary)) continue;
     const absent_peers absent = find_absent_peers(node, address, *said);
-    const monitor::expectations expected{.group = node.group,
-                                         .is_mariadb = node.is_server,
-                                         .members = absent.count == 0 ? said->members.size() : 0,
-                                         .warn_days = monitor::usual_warn_days,
-                                         .absent_peers = absent.count};
-    const bool lacks_members = absent.count != 0 || said->members.empty();
-    const std::vector<std::string> peers = lacks_members ? node.peers : std::vector<std::string>();
-    add_findings(monitor::look_once({who, address}, *said, peers, expected), is_running ? "" : node.name,
-                 into);
+    add_findings(monitor::look_once(node, {who, address}, *said, 0, absent.count),
+                 is_running ? "" : node.name, into);
     for (const finding& found : examine_distances(said->members, timing)) into.add(report::of_group, found);
     if (!node.is_server || !is_running || said->members.size() < 2) break;
     return add_differences(compare_servers({who, address}, *said, compares_rows), into);

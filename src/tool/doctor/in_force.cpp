@@ -55,18 +55,14 @@ class comparing {
     made_.is_complete = true;
     if (made_.differences == 0)
       made_.all.push_back(
-          {grade::good, "in force", {}, "the running node uses the security settings of these options"});
+          tls::good("in force", "the running node uses the security settings of these options"));
     return std::move(made_);
   }
 
  private:
   comparison_with_node without(const std::string& what, const std::string& why) {
-    made_.all.push_back({grade::warning,
-                         "in force",
-                         {},
-                         "not compared: " + what,
-                         "the reason: " + why,
-                         what + " could not be compared with the running node"});
+    made_.all.push_back(tls::warning("in force", "not compared: " + what, "the reason: " + why,
+                                     what + " could not be compared with the running node"));
     return std::move(made_);
   }
 

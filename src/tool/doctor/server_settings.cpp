@@ -7,7 +7,6 @@
 #include <filesystem>
 #include <optional>
 #include <set>
-#include <sstream>
 #include <string>
 
 #include "base/format.hpp"
@@ -59,7 +58,7 @@ class server_variables {
                               grade how = grade::warning) const {
     const std::optional<std::string> value = find(name);
     const std::string got = !value ? "the default, " + if_unset : value->empty() ? "an empty value" : *value;
-    if (is_good) return {grade::good, name, {}, got};
+    if (is_good) return tls::good(name, got);
     return {how,
             name,
             expected,
@@ -82,14 +81,11 @@ class server_variables {
 finding examine_bind_address(const server_variables& set) {
   const std::string value = set.find("bind_address").value_or("");
   const std::vector<std::string> hosts = base::options::split_list(value);
-  if (hosts.empty()) return {grade::good, "bind_address", {}, "the default, all addresses"};
-  return {grade::good,
-          "bind_address",
-          {},
-          value,
-          std::ranges::all_of(hosts, mesh::is_loopback)
-              ? "only clients on this machine can connect; replication does not depend on it"
-              : ""};
+  if (hosts.empty()) return tls::good("bind_address", "the default, all addresses");
+  return tls::good("bind_address", value,
+                   std::ranges::all_of(hosts, mesh::is_loopback)
+                       ? "only clients on this machine can connect; replication does not depend on it"
+                       : "");
 }
 
 std::vector<std::string> as_arguments(const std::vector<base::options::assignment>& lines) {
@@ -145,8 +141,7 @@ finding examine_provider(const std::string& path, bool is_galera) {
             "the server loads Galera's provider instead of Hauberk's"};
   // The loader searches for a name without a folder.
   const bool is_missing = path.starts_with('/') && !std::filesystem::is_regular_file(path, unknown);
-  if (!is_missing && !path.empty() && base::options::lower(path) != "none")
-    return {grade::good, name, {}, path};
+  if (!is_missing && !path.empty() && base::options::lower(path) != "none") return tls::good(name, path);
   return {grade::bad,
           name,
           "the provider's file",
@@ -166,7 +161,7 @@ finding examine_cluster_address(const std::optional<std::string>& address, const
             "list all servers, as in " + name + "=gcomm://db1,db2,db3",
             (address ? "'" + *address + "' does not begin with gcomm://" : "it is not set") +
                 ", so the server does not join"};
-  if (bootstrap.empty()) return {grade::good, name, {}, *address};
+  if (bootstrap.empty()) return tls::good(name, *address);
   return {grade::warning,
           name,
           expected + ", and no setting that bootstraps",
@@ -203,8 +198,7 @@ void examine_bypasses(const server_variables& set, std::vector<finding>& found) 
 
 bool is_installed(const std::string& program) {
   const char* const path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "" : path);
-  for (std::string folder; std::getline(folders, folder, ':');)
+  for (const std::string_view folder : base::split(path == nullptr ? "" : path, ':'))
     if (::access((std::filesystem::path(folder) / program).c_str(), X_OK) == 0) return true;
   return false;
 }
@@ -271,7 +265,7 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
         lacks(grade::bad, "mariadb-backup", "install the package mariadb-backup")) ||
        lacks(grade::warning, "socat", "install the package socat, unless [sst] has another transferfmt")))
     return;
-  found.push_back({grade::good, name, {}, method});
+  found.push_back(tls::good(name, method));
 }
 
 }  // namespace

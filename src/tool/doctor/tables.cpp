@@ -105,11 +105,9 @@ result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
   const auto output = ask_for_tables(socket);
   const bool is_full = !output && output.error().text.find("Too many connections") != std::string::npos;
   if (is_full)
-    return std::vector<tls::finding>{{tls::grade::warning,
-                                      "clients",
-                                      {},
-                                      "this server refuses new clients: " + output.error().text,
-                                      "end idle connections, or raise max_connections"}};
+    return std::vector<tls::finding>{tls::warning("clients",
+                                                  "this server refuses new clients: " + output.error().text,
+                                                  "end idle connections, or raise max_connections")};
   if (!output) return output.error();
   std::map<std::string, std::vector<std::string>, std::less<>> names;
   std::istringstream lines(*output);
@@ -119,13 +117,10 @@ result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
   for (const table_check& check : table_checks) {
     const auto named = names.find(check.kind);
     if (named == names.end()) continue;
-    found.push_back({tls::grade::warning,
-                     "tables",
-                     {},
-                     fmt::format(fmt::runtime(check.problem), list_of_tables(named->second)),
-                     check.change});
+    found.push_back(tls::warning(
+        "tables", fmt::format(fmt::runtime(check.problem), list_of_tables(named->second)), check.change));
   }
-  if (found.empty()) found.push_back({tls::grade::good, "tables", {}, "all have InnoDB and a primary key"});
+  if (found.empty()) found.push_back(tls::good("tables", "all have InnoDB and a primary key"));
   return found;
 }
 

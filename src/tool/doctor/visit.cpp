@@ -1,8 +1,8 @@
 #include "tool/doctor/visit.hpp"
 
 #include <algorithm>
-#include <array>
 #include <ctime>
+#include <span>
 #include <variant>
 
 #include "api/options/values.hpp"
@@ -34,15 +34,11 @@ class visiting {
   [[nodiscard]] bool is_speechless() const { return is_speechless_; }
 
  private:
-  void add(grade how, std::string check, std::string expected, std::string got, std::string change = {},
-           std::string problem = {}) {
-    all_.push_back(
-        {how, std::move(check), std::move(expected), std::move(got), std::move(change), std::move(problem)});
-  }
+  void add(finding one) { all_.push_back(std::move(one)); }
   /// For people, `lead` stands before `got`.
   void add_bad(std::string check, std::string expected, const char* lead, const std::string& got,
                std::string change) {
-    add(grade::bad, std::move(check), std::move(expected), got, std::move(change), lead + got);
+    add({grade::bad, std::move(check), std::move(expected), got, std::move(change), lead + got});
   }
 
   bool secure();
@@ -75,8 +71,8 @@ bool visiting::secure() {
             "check the address, and the certificates and socket.ssl options of both nodes");
     return false;
   }
-  add(grade::good, "handshake", {},
-      who_.security ? with_.version() + ", " + with_.cipher() : "none: plaintext (socket.ssl=no)");
+  add(tls::good("handshake",
+                who_.security ? with_.version() + ", " + with_.cipher() : "none: plaintext (socket.ssl=no)"));
   if (who_.security) describe_peer();
   return true;
 }
@@ -96,17 +92,17 @@ void visiting::describe_peer() {
   const auto peer = with_.peer();
   if (!peer) return;
   const std::string names = base::join(peer->names, ", ");
-  add(grade::good, "certificate", {},
-      link::printable(peer->subject + ", names " + names + ", issuer " + peer->issuer + ", serial " +
-                      peer->serial + ", SHA-256 " + peer->fingerprint));
-  all_.push_back(tls::examine_dates("the peer's certificate", *peer, who_.now));
+  add(tls::good("certificate",
+                link::printable(peer->subject + ", names " + names + ", issuer " + peer->issuer +
+                                ", serial " + peer->serial + ", SHA-256 " + peer->fingerprint)));
+  add(tls::examine_dates("the peer's certificate", *peer, who_.now));
   const tls::certificate& own = who_.security->own();
   if (meets_itself(*peer) || tls::shared_serials({own, *peer}).empty()) return;
-  add(grade::warning, "serial", "a serial that no other certificate of the CA has",
-      "the same serial as this node's, " + own.serial,
-      "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole group",
-      "the certificates of the peer and of this node have the same serial number, " + own.serial +
-          ", so neither can be revoked without the other");
+  add({grade::warning, "serial", "a serial that no other certificate of the CA has",
+       "the same serial as this node's, " + own.serial,
+       "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole group",
+       "the certificates of the peer and of this node have the same serial number, " + own.serial +
+           ", so neither can be revoked without the other"});
 }
 
 // ---- the greeting ----
@@ -127,8 +123,8 @@ void visiting::judge(const wire::message& answer) {
   const std::string group = refused == nullptr ? "" : refused->policy.text;
   const std::string& own = who_.mine.policy_text;
   if (who_.follows_durability && group != own && engine::with_durability(own, group) == group)
-    return add(grade::good, "acceptance", {},
-               "the peer accepts this node, which takes over the group's pc.durable");
+    return add(
+        tls::good("acceptance", "the peer accepts this node, which takes over the group's pc.durable"));
   if (refused != nullptr)
     return add_bad("acceptance", "a hello: that this node may be a member", "this node was ",
                    "refused: " + link::printable(refused->text), "correct that at this node or at the peer");
@@ -139,10 +135,10 @@ void visiting::judge(const wire::message& answer) {
 
 void visiting::judge_clock(std::int64_t ahead) {
   const std::string words = mesh::clock_words(ahead);
-  if (words.empty()) return add(grade::good, "peer's clock", {}, "it agrees with ours");
-  add(grade::warning, "peer's clock", "the time that we have", "it is " + words,
-      "run a time service (chrony, systemd-timesyncd) on both machines, since these clocks decide whether a "
-      "certificate is valid");
+  if (words.empty()) return add(tls::good("peer's clock", "it agrees with ours"));
+  add({grade::warning, "peer's clock", "the time that we have", "it is " + words,
+       "run a time service (chrony, systemd-timesyncd) on both machines, since these clocks decide whether a "
+       "certificate is valid"});
 }
 
 /// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
@@ -156,20 +152,20 @@ void visiting::judge_lists(const std::vector<base::list_id>& theirs) {
     const auto own = std::find_if(ours.begin(), ours.end(), same);
     const std::string what = "the revocation list of " + *issuer;
     if (own != ours.end() && own->id == one) {
-      add(grade::good, "crl", {}, what + " here is the group's, " + tls::list_words(one));
+      add(tls::good("crl", what + " here is the group's, " + tls::list_words(one)));
     } else if (own == ours.end() || is_newer(one, own->id)) {
-      add(grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
-          own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
-          "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
-          fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
-                      own == ours.end() ? "none" : "only " + tls::list_words(own->id)));
+      add({grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
+           own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
+           "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
+           fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
+                       own == ours.end() ? "none" : "only " + tls::list_words(own->id))});
     } else {
-      add(grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
-          "the group has " + tls::list_words(one),
-          "it spreads once this node is up. To spread it sooner, reload a member that has it "
-          "(socket.ssl_reload)",
-          fmt::format("this node has {} of {}, but the group has only {}", tls::list_words(own->id), what,
-                      tls::list_words(one)));
+      add({grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
+           "the group has " + tls::list_words(one),
+           "it spreads once this node is up. To spread it sooner, reload a member that has it "
+           "(socket.ssl_reload)",
+           fmt::format("this node has {} of {}, but the group has only {}", tls::list_words(own->id), what,
+                       tls::list_words(one))});
     }
   }
 }
@@ -183,27 +179,27 @@ void visiting::judge_name(const std::string& theirs, const uuid& process) {
                    "give this node its own name and certificate. If these are the files of that node, run "
                    "the command at its machine");
   if (const auto peer = with_.peer(); runs_here || (peer && meets_itself(*peer)))
-    return add(grade::good, "member", {}, "this node itself, which is running");
-  add(grade::warning, "member", "a peer with another name than ours",
-      "it is called '" + link::printable(theirs) + "', too",
-      "unless the peer is this very node, give each its own node.name and certificate",
-      "the peer is called '" + link::printable(theirs) + "', as this node is");
+    return add(tls::good("member", "this node itself, which is running"));
+  add({grade::warning, "member", "a peer with another name than ours",
+       "it is called '" + link::printable(theirs) + "', too",
+       "unless the peer is this very node, give each its own node.name and certificate",
+       "the peer is called '" + link::printable(theirs) + "', as this node is"});
 }
 
 void visiting::judge_hello(const mesh::hello& theirs) {
   const auto peer = with_.peer();
   const link::channel through{who_.security ? &*who_.security : nullptr, peer ? &*peer : nullptr};
-  add(grade::good, "acceptance", {},
-      "the peer accepts this node: certificate, name, group, protocol and policy");
+  add(tls::good("acceptance", "the peer accepts this node: certificate, name, group, protocol and policy"));
   if (const auto why = link::check_hello(who_.mine, theirs, through)) {
     add_bad("greeting", "a hello that this node accepts, too",
             "this node would refuse the peer: ", link::printable(why->here),
             "correct that at this node or at the peer");
   } else {
-    add(grade::good, "greeting", {},
-        "'" + link::printable(theirs.name) + "' of group '" + link::printable(theirs.group) + "', protocol " +
-            std::to_string(theirs.protocol_min) + " to " + std::to_string(theirs.protocol_max) +
-            ", policy digest " + link::printable(theirs.policy_digest.substr(0, 16)));
+    add(tls::good("greeting", "'" + link::printable(theirs.name) + "' of group '" +
+                                  link::printable(theirs.group) + "', protocol " +
+                                  std::to_string(theirs.protocol_min) + " to " +
+                                  std::to_string(theirs.protocol_max) + ", policy digest " +
+                                  link::printable(theirs.policy_digest.substr(0, 16))));
   }
   if (theirs.clock != 0) judge_clock(theirs.clock - std::time(nullptr));
   judge_lists(theirs.lists);
@@ -219,22 +215,19 @@ std::optional<tls::glimpse> glimpse_at(const visitor& who, const std::string& ad
   auto line = caller::dial(address, who.dial_patience);
   if (!line) return std::nullopt;
   line->set_patience(who.patience);
-  tls::glimpse look;
-  std::array<std::byte, 16 * 1024> piece{};
-  while (line->send(look.take_output()) && !look.is_done()) {
-    const auto got = line->receive(piece);
-    if (!got) break;
-    look.handle_input(std::span(piece).first(*got));
-  }
-  return look;
+  const auto send = [&](std::span<const std::byte> bytes) { return line->send(bytes).has_value(); };
+  const auto receive = [&](std::span<std::byte> into) {
+    const auto got = line->receive(into);
+    return got ? *got : 0;
+  };
+  return tls::take_glimpse(send, receive);
 }
 
 /// What the peer shows to anybody, and what of it stands in our way.
 void look_closer(const visitor& who, const std::string& address, std::vector<finding>& all) {
   const auto look = glimpse_at(who, address);
   if (!look) return;
-  const auto chain = look->chain();
-  if (chain.empty()) {
+  if (look->chain.empty()) {
     if (!who.security) return;
     all.push_back({grade::warning, "presents", "a TLS server with a certificate", "no certificate is shown",
                    "check that a Hauberk node with TLS listens at this address",
@@ -245,14 +238,12 @@ void look_closer(const visitor& who, const std::string& address, std::vector<fin
     all.push_back({grade::bad, "encryption", "a plaintext group (socket.ssl=no)", "the peer speaks TLS",
                    "give this node certificates of its group's CA",
                    "the peer speaks TLS, but this node has socket.ssl=no"});
-  const tls::certificate_card& own = chain.front();
+  const tls::certificate_card& own = look->chain.front();
   const std::string names = base::join(own.is.names, ", ");
-  all.push_back({grade::good,
-                 "presents",
-                 {},
-                 link::printable(look->version() + ", " + look->cipher() + "; certificate " + own.is.subject +
-                                 ", names " + names + ", issuer " + own.is.issuer + ", " + own.key +
-                                 ", SHA-256 " + own.is.fingerprint)});
+  all.push_back(tls::good(
+      "presents", link::printable(look->version + ", " + look->cipher + "; certificate " + own.is.subject +
+                                  ", names " + names + ", issuer " + own.is.issuer + ", " + own.key +
+                                  ", SHA-256 " + own.is.fingerprint)));
   finding dates = tls::examine_dates("the peer's certificate", own.is, who.now);
   if (dates.how == grade::bad) all.push_back(std::move(dates));
 }
@@ -299,8 +290,8 @@ std::vector<finding> visit(const visitor& who, const std::string& address) {
 
 std::optional<tls::certificate> certificate_shown_at(const std::string& address) {
   const auto look = glimpse_at({}, address);
-  if (!look || look->chain().empty()) return std::nullopt;
-  return look->chain().front().is;
+  if (!look || look->chain.empty()) return std::nullopt;
+  return look->chain.front().is;
 }
 
 bool is_unresolved(const tls::finding& found) { return found.expected == resolvable; }

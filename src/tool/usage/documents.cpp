@@ -1,6 +1,5 @@
 #include "tool/usage/documents.hpp"
 
-#include <sstream>
 #include <vector>
 
 #include "base/format.hpp"
@@ -58,9 +57,8 @@ std::string roff(std::string_view text) {
 /// Prose is filled. Examples, and lines that are set in columns, stay as they are.
 std::string roff_of_footer(const std::string& footer) {
   std::string made = ".PP\n";
-  std::istringstream lines(footer);
   bool is_filled = true;
-  for (std::string line; std::getline(lines, line);) {
+  for (const std::string_view line : base::split(footer, '\n')) {
     const bool is_prose = line.find("  ") == std::string::npos && !line.starts_with("Example");
     if (is_prose != is_filled) made += is_prose ? ".fi\n.PP\n" : ".PP\n.nf\n";
     is_filled = is_prose;
