@@ -15,7 +15,6 @@
 #include "tool/admin/segments.hpp"
 #include "tool/admin/troubles.hpp"
 #include "tool/json_line.hpp"
-#include "tool/monitor/model/tasks.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -74,8 +73,7 @@ class group_report {
     if (said_.report && !is_durable()) made += "commits are in memory only, and not durable\n";
     made += '\n' + aligned() + '\n';
     if (const std::string lines = segment_lines_text(said_.members); !lines.empty()) made += lines + '\n';
-    if (const auto tasks = monitor::tasks_of(all_); !tasks.empty())
-      made += base::join(tasks, "\n", task_line) + "\n\n";
+    if (!all_.tasks.empty()) made += base::join(all_.tasks, "\n", task_line) + "\n\n";
     for (const monitor::finding& one : all_.findings)
       if (one.kind == "member_activity") made += one.detail + "\n\n";
     for (const monitor::finding& one : problems_)
@@ -149,7 +147,7 @@ class group_report {
   }
   [[nodiscard]] json task_objects() const {
     json made = json::array();
-    for (const monitor::shared_task& task : monitor::tasks_of(all_))
+    for (const monitor::shared_task& task : all_.tasks)
       made.push_back({{"text", task.text}, {"running", task.running}, {"finished", task.finished}});
     return made;
   }

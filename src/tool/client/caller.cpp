@@ -1,6 +1,5 @@
 #include "tool/client/caller.hpp"
 
-#include <fcntl.h>
 #include <netdb.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -9,7 +8,6 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
-#include <memory>
 #include <utility>
 
 #include "base/options.hpp"
@@ -56,20 +54,23 @@ int connect_to(const addrinfo& where, steady_clock::time_point until) {
 
 }  // namespace
 
+result<address_list> resolve(const std::string& host, std::uint16_t port) {
+  addrinfo wanted{}, *found = nullptr;
+  wanted.ai_socktype = SOCK_STREAM;
+  if (const int why = ::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found); why != 0)
+    return error(errc::bad_address, "'" + host + "': " + ::gai_strerror(why));
+  return address_list(found, &::freeaddrinfo);
+}
+
 result<caller> caller::dial(const std::string& address, std::chrono::milliseconds patience) {
   const auto where = base::options::parse_address(address);
   if (!where || where->host.empty() || where->host == "*")
     return error(errc::bad_address, "'" + address + "': expected host or host:port, IPv6 in brackets");
   const auto until = steady_clock::now() + patience;
-  addrinfo wanted{};
-  wanted.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  const std::string port = std::to_string(where->port.value_or(usual_port));
-  if (const int why = ::getaddrinfo(where->host.c_str(), port.c_str(), &wanted, &found); why != 0)
-    return error(errc::bad_address, "'" + where->host + "': " + ::gai_strerror(why));
-  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> all(found, &::freeaddrinfo);
+  const auto found = resolve(where->host, where->port.value_or(usual_port));
+  if (!found) return found.error();
   int reason = EHOSTUNREACH;
-  for (const addrinfo* each = found; each != nullptr; each = each->ai_next) {
+  for (const addrinfo* each = found->get(); each != nullptr; each = each->ai_next) {
     const int file = connect_to(*each, until);
     if (file >= 0) return caller(file, until);
     reason = errno;
@@ -102,6 +103,15 @@ result<void> caller::send(std::span<const std::byte> bytes) {
     } else if (count == 0 || errno != EINTR) {
       return error(errc::closed, std::string("the connection broke: ") + std::strerror(errno));
     }
+  }
+  return {};
+}
+
+result<void> caller::send_output(tls::pipe& from) {
+  while (from.output_size() > 0) {
+    const auto bytes = from.output();
+    if (auto sent = send(bytes); !sent) return sent;
+    from.output_consumed(bytes.size());
   }
   return {};
 }

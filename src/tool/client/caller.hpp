@@ -2,17 +2,25 @@
 // one question.
 #pragma once
 
+#include <netdb.h>
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 
 #include "hauberk/result.hpp"
+#include "tls/connection/pipe.hpp"
 
 namespace hauberk::tool {
 
 inline constexpr std::uint16_t usual_port = 4567;
+
+using address_list = std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)>;
+/// For TCP. Errors: bad_address.
+[[nodiscard]] result<address_list> resolve(const std::string& host, std::uint16_t port);
 
 class caller {
  public:
@@ -32,6 +40,8 @@ class caller {
   void set_patience(std::chrono::milliseconds patience);
   /// Errors: closed, timed_out.
   result<void> send(std::span<const std::byte> bytes);
+  /// The same with all that waits in this pipe.
+  result<void> send_output(tls::pipe& from);
   /// At least one byte. Errors: closed (0 bytes: the peer ended it), timed_out.
   result<std::size_t> receive(std::span<std::byte> into);
   /// See net::lost_packets.

@@ -16,15 +16,6 @@ conversation::conversation(caller line, const std::optional<tls::context>& secur
   reader_.limit(frame_bytes_max, frame_bytes_max);
 }
 
-result<void> conversation::send_all() {
-  while (pipe_.output_size() > 0) {
-    const auto bytes = pipe_.output();
-    if (auto sent = line_.send(bytes); !sent) return sent;
-    pipe_.output_consumed(bytes.size());
-  }
-  return {};
-}
-
 result<void> conversation::receive_some() {
   const auto got = line_.receive(pipe_.input_space());
   if (!got) return got.error();
@@ -35,7 +26,7 @@ result<void> conversation::receive_some() {
 result<void> conversation::secure() {
   for (;;) {
     const auto done = pipe_.handshake();
-    const auto sent = send_all();  // also the alert that says what we did not like
+    const auto sent = line_.send_output(pipe_);  // also the alert that says what we did not like
     if (done && *done) return {};
     if (!done) return done.error();
     if (!sent) return sent;
@@ -46,7 +37,7 @@ result<void> conversation::secure() {
 result<void> conversation::say(const wire::message& what) {
   const auto frame = wire::encode(what);
   if (auto written = pipe_.write(frame->head.bytes()); !written) return written;
-  return send_all();
+  return line_.send_output(pipe_);
 }
 
 result<wire::message> conversation::next_message() {
@@ -60,7 +51,7 @@ result<wire::message> conversation::next_message() {
       if (*got == 0) break;
       reader_.filled(*got);
     }
-    if (auto sent = send_all(); !sent) return sent.error();
+    if (auto sent = line_.send_output(pipe_); !sent) return sent.error();
     if (auto more = receive_some(); !more) return more.error();
   }
 }

@@ -31,7 +31,6 @@ class conversation {
   [[nodiscard]] std::string cipher() const { return pipe_.cipher(); }
 
  private:
-  result<void> send_all();
   result<void> receive_some();
 
   caller line_;

@@ -1,12 +1,10 @@
 #include "tool/doctor/own_address.hpp"
 
 #include <netdb.h>
-#include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <memory>
 #include <vector>
 
 #include "base/options.hpp"
@@ -20,12 +18,10 @@ using place = std::string;
 
 /// IP addresses without a port; none for a name that is not known.
 std::vector<place> places_of(const std::string& host) {
-  addrinfo wanted{}, *found = nullptr;
-  wanted.ai_socktype = SOCK_STREAM;
-  if (::getaddrinfo(host.c_str(), nullptr, &wanted, &found) != 0) return {};
-  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> all(found, &::freeaddrinfo);
+  const auto found = resolve(host, 0);
+  if (!found) return {};
   std::vector<place> made;
-  for (const addrinfo* one = found; one != nullptr; one = one->ai_next)
+  for (const addrinfo* one = found->get(); one != nullptr; one = one->ai_next)
     made.emplace_back(reinterpret_cast<const char*>(one->ai_addr), one->ai_addrlen);
   return made;
 }

@@ -2,6 +2,7 @@
 
 #include <httplib.h>
 
+#include <memory>
 #include <utility>
 
 #include "base/options.hpp"
@@ -55,9 +56,7 @@ void drop_costly_wishes(httplib::Request& request) {
   if (takes_gzip) request.set_header("Accept-Encoding", "gzip");
 }
 
-}  // namespace
-
-class responder::parser : public httplib::Server {
+class parser : public httplib::Server {
  public:
   parser(site documents, bool is_local_only)
       : documents_(std::move(documents)), is_local_only_(is_local_only) {
@@ -105,15 +104,14 @@ class responder::parser : public httplib::Server {
   const bool is_local_only_;
 };
 
-responder::responder(site documents, bool is_local_only)
-    : parser_(std::make_unique<parser>(std::move(documents), is_local_only)) {}
+}  // namespace
 
-responder::~responder() = default;
-
-std::string responder::respond(const std::string& head) const {
-  memory_stream stream(head);
-  parser_->process(stream);
-  return std::move(stream.output);
+responder responder_for(site documents, bool is_local_only) {
+  return [shared = std::make_shared<parser>(std::move(documents), is_local_only)](const std::string& head) {
+    memory_stream stream(head);
+    shared->process(stream);
+    return std::move(stream.output);
+  };
 }
 
 }  // namespace hauberk::tool::http

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <functional>
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -15,19 +14,11 @@ struct document {
 /// The document at a path, or nothing. It is called from many threads.
 using site = std::function<std::optional<document>(const std::string& path)>;
 
-class responder {
- public:
-  /// With `is_local_only`, a request must name a loopback host. A foreign web page could otherwise read the
-  /// answers, by letting its own name resolve to 127.0.0.1.
-  responder(site documents, bool is_local_only);
-  ~responder();
+/// It may be called from any thread.
+using responder = std::function<std::string(const std::string& head)>;
 
-  /// From any thread.
-  [[nodiscard]] std::string respond(const std::string& head) const;
-
- private:
-  class parser;
-  std::unique_ptr<parser> parser_;
-};
+/// With `is_local_only`, a request must name a loopback host. A foreign web page could otherwise read the
+/// answers, by letting its own name resolve to 127.0.0.1.
+[[nodiscard]] responder responder_for(site documents, bool is_local_only);
 
 }  // namespace hauberk::tool::http

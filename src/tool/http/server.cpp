@@ -75,7 +75,7 @@ class exchange {
     if (read_head(outcome)) {
       const std::size_t end = head_.find("\r\n\r\n");
       const std::string response =
-          end < head_bytes_max ? answers.respond(head_.substr(0, end + 4)) : std::string(head_too_large);
+          end < head_bytes_max ? answers(head_.substr(0, end + 4)) : std::string(head_too_large);
       line_.set_patience(response_patience);
       write(std::as_bytes(std::span(response)));
     }
@@ -95,22 +95,13 @@ class exchange {
     return count ? *count : 0;
   }
 
-  bool flush() {
-    while (pipe_->output_size() > 0) {
-      const auto bytes = pipe_->output();
-      if (!line_.send(bytes)) return false;
-      pipe_->output_consumed(bytes.size());
-    }
-    return true;
-  }
-
   /// Puts some plaintext into `buffer_`; 0 = there will be none.
   std::size_t read_some(result<void>& refusal) {
     if (!pipe_) return receive(buffer_);
     for (;;) {
       const auto is_ready = pipe_->handshake();
       if (!is_ready) refusal = is_ready.error();
-      if (!flush() || !is_ready) return 0;
+      if (!line_.send_output(*pipe_) || !is_ready) return 0;
       if (*is_ready) {
         const auto count = pipe_->read(buffer_);
         if (!count || *count != 0) return count ? *count : 0;
@@ -135,7 +126,7 @@ class exchange {
     if (!pipe_) return void(line_.send(bytes));
     if (!pipe_->write(bytes)) return;
     pipe_->shut_down();
-    flush();
+    void(line_.send_output(*pipe_));
   }
 
   const int socket_;
@@ -161,14 +152,9 @@ result<void> server::listen(const std::string& flag, const std::string& address,
   const auto where = base::options::parse_address(address);
   if (!where || !where->scheme.empty() || !where->port || where->host.empty())
     return error(errc::bad_option, flag + ": '" + address + "' is no address: expected host:port");
-  addrinfo wanted{};
-  wanted.ai_socktype = SOCK_STREAM;
-  addrinfo* found = nullptr;
-  if (const int why =
-          ::getaddrinfo(where->host.c_str(), std::to_string(*where->port).c_str(), &wanted, &found);
-      why != 0)
-    return error(errc::bad_address, flag + ": '" + where->host + "': " + ::gai_strerror(why));
-  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, &::freeaddrinfo);
+  const auto resolved = resolve(where->host, *where->port);
+  if (!resolved) return error(errc::bad_address, flag + ": " + resolved.error().text);
+  const addrinfo* const found = resolved->get();
   if (clients == access::this_machine &&
       !mesh::is_loopback(numeric_address(found->ai_addr, found->ai_addrlen).host))
     return error(errc::bad_option,
@@ -199,7 +185,7 @@ std::string server::url() const {
 }
 
 void server::serve(site documents, tls_source security) {
-  responder_ = std::make_unique<responder>(std::move(documents), clients_ == access::this_machine);
+  responder_ = responder_for(std::move(documents), clients_ == access::this_machine);
   security_ = std::move(security);
   for (unsigned i = 0; i < connections_max; ++i) threads_.emplace_back([this] { work(); });
 }
@@ -222,7 +208,7 @@ void server::work() {
       continue;
     }
     try {
-      if (const auto served = exchange(accepted, security_()).run(*responder_); !served)
+      if (const auto served = exchange(accepted, security_()).run(responder_); !served)
         log_refusal(client, for_web_client(served.error().text));
     } catch (const std::exception& problem) {
       log_refusal(client, problem.what());

@@ -5,7 +5,6 @@
 #include <chrono>
 #include <functional>
 #include <map>
-#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -51,7 +50,7 @@ class server {
   int socket_ = -1;
   access clients_ = access::this_machine;
   mesh::host_port local_;
-  std::unique_ptr<responder> responder_;
+  responder responder_;
   tls_source security_;
   std::mutex mutex_;
   std::map<std::string, unsigned> connections_;  ///< by the client's address

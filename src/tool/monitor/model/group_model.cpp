@@ -101,6 +101,14 @@ void add_contact(member_status& member, const std::vector<contact>& contacts) {
   }
 }
 
+void add_task(const member_status& member, std::vector<shared_task>& tasks) {
+  const wire::task_report* told = member.task();
+  if (told == nullptr) return;
+  auto same = std::ranges::find(tasks, told->text, &shared_task::text);
+  if (same == tasks.end()) same = tasks.insert(same, shared_task{told->text});
+  (told->is_finished ? same->finished : same->running).push_back(member.name);
+}
+
 // Positions are compared within one answer, because under load two answers always differ.
 void add_lags(snapshot& now) {
   if (now.primaries() == 0) return;
@@ -283,6 +291,7 @@ snapshot group_model::update(std::vector<contact> contacts, std::int64_t now_ms)
       if (each->said.name == name) member.own = each;
     place(member, now.sides);
     add_contact(member, now.contacts);
+    add_task(member, now.tasks);
   }
   for (const reading_ptr& each : readings) {
     answered_ms_ = std::max(answered_ms_, each->time_ms);

@@ -110,6 +110,13 @@ struct link_status {
   std::optional<std::uint64_t> sent_bytes, returned_bytes;  ///< by `from`, and by `to`
 };
 
+/// A long piece of work that members report with `group::report_task`. It is no finding: nothing is wrong
+/// while it runs. A member that does not answer, or reports another text or none, is in neither list.
+struct shared_task {
+  std::string text;
+  std::vector<std::string> running{}, finished{};  ///< members, by name
+};
+
 /// The traffic since the sample before. Latencies are in seconds.
 struct sample {
   std::int64_t time_ms = 0;
@@ -149,6 +156,7 @@ struct snapshot {
   std::int64_t answered_ms = 0;        ///< when a member last answered; 0 = never
   std::vector<side> sides;             ///< primary ones first
   std::vector<member_status> members;  ///< by name
+  std::vector<shared_task> tasks;      ///< each text once, in the order of the members that report them
   std::vector<link_status> links;
   std::vector<segment_line> between_segments;
   std::vector<contact> contacts;
@@ -183,9 +191,8 @@ struct snapshot {
            });
   }
   [[nodiscard]] std::size_t answering() const {
-    std::size_t count = 0;
-    for (const member_status& member : members) count += member.own ? 1U : 0U;
-    return count;
+    const auto answers = [](const member_status& member) { return member.own != nullptr; };
+    return static_cast<std::size_t>(std::ranges::count_if(members, answers));
   }
 };
 

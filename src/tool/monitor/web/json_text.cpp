@@ -5,7 +5,6 @@
 
 #include "tool/admin/troubles.hpp"
 #include "tool/monitor/model/findings.hpp"
-#include "tool/monitor/model/tasks.hpp"
 #include "tool/monitor/model/timeline.hpp"
 
 namespace hauberk::tool::monitor {
@@ -178,7 +177,7 @@ std::string json_of(const snapshot& from, std::int64_t now_ms) {
              .set("position", from.position)
              .set("ca", certificate_object("", from.ca_ends, from).fields, from.ca_ends != 0)
              .set("findings", array_of(from.findings, finding_object))
-             .set("tasks", array_of(tasks_of(from), task_object))
+             .set("tasks", array_of(from.tasks, task_object))
              .set("sides", array_of(from.sides, side_object))
              .set("members",
                   array_of(from.members, [&](const auto& each) { return member_object(each, from); }))

@@ -46,10 +46,10 @@ class exposition {
     begin(name, help);
     for (const member_status& member : from_.members) add(label("member", member.name), read(member));
   }
-  template <typename Field>
-  void of_states(const char* name, const char* help, Field mesh::member_state::*field) {
+  template <typename Read>
+  void of_states(const char* name, const char* help, Read read) {
     of_members(name, help, [&](const member_status& member) {
-      return member.report.state ? known_if(true, *member.report.state.*field) : std::nullopt;
+      return member.report.state ? known_if(true, std::invoke(read, *member.report.state)) : std::nullopt;
     });
   }
   [[nodiscard]] std::string ends_of(const link_status& link) const {
@@ -72,7 +72,7 @@ class exposition {
         "hauberk_group_view_number", "The number of the primary view.",
         known_if(is_primary, is_primary ? from_.sides.front().speaker->said.last.group->view_number : 0));
     of_group("hauberk_group_position", "The newest position in the log. Its rate is the commits per second.",
-             known_if(from_.position.has_value(), from_.position.value_or(0)));
+             from_.position);
     of_group("hauberk_group_ca_end_timestamp_seconds", "When the first CA in use expires, in Unix time.",
              known_if(from_.ca_ends != 0, from_.ca_ends));
     const wire::node_report* report = from_.best_report();
@@ -96,9 +96,8 @@ class exposition {
       const auto& current = member.report.state;
       return known_if(current.has_value(), current && current->is_leader && member.is == standing::member);
     });
-    of_members("hauberk_member_segment", "The member's gmcast.segment.", [](const member_status& member) {
-      return known_if(member.report.links.segment.has_value(), member.report.links.segment.value_or(0));
-    });
+    of_members("hauberk_member_segment", "The member's gmcast.segment.",
+               [](const member_status& member) { return member.report.links.segment; });
     of_states("hauberk_member_weight", "The member's share in a quorum.", &state::weight);
     of_states("hauberk_member_silent", "1 if the other members do not hear the member.", &state::is_silent);
     of_states("hauberk_member_catching_up", "1 while the member catches up.", &state::is_catching_up);
@@ -106,11 +105,8 @@ class exposition {
               &state::is_behind);
     of_states("hauberk_member_lagging", "1 while the member is further behind than its gcs.max_lag.",
               &state::is_lagging);
-    of_members("hauberk_member_lag_seconds", "The age of the oldest commit that the member has not applied.",
-               [](const member_status& member) {
-                 const auto& current = member.report.state;
-                 return known_if(current.has_value(), current ? current->lag_ms / 1e3 : 0);
-               });
+    of_states("hauberk_member_lag_seconds", "The age of the oldest commit that the member has not applied.",
+              [](const state& is) { return is.lag_ms / 1e3; });
     of_states("hauberk_member_backlog_bytes", "Committed data that is waiting for the member's application.",
               &state::backlog_bytes);
     of_members("hauberk_member_desynced", "1 while the member is desynced, as a donor or for a backup.",
@@ -118,9 +114,7 @@ class exposition {
                  return known_if(member.numbers() != nullptr, member.is_desynced());
                });
     of_members("hauberk_member_lag_positions", "How many positions of the log the member has not received.",
-               [](const member_status& member) {
-                 return known_if(member.behind.has_value(), member.behind.value_or(0));
-               });
+               &member_status::behind);
     of_members("hauberk_member_certificate_end_timestamp_seconds",
                "When the member's certificate expires, in Unix time.", [](const member_status& member) {
                  return known_if(member.report.not_after != 0, member.report.not_after);
