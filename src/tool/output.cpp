@@ -9,7 +9,7 @@ namespace hauberk::tool {
 
 bool output::flush() {
   std::string_view rest = waiting_;
-  while (!closed_ && !rest.empty()) {
+  while (!is_closed() && !rest.empty()) {
     const ssize_t written = ::write(file_, rest.data(), rest.size());
     if (written > 0) {
       rest.remove_prefix(static_cast<std::size_t>(written));
@@ -17,12 +17,11 @@ bool output::flush() {
       pollfd watched = {file_, POLLOUT, 0};
       ::poll(&watched, 1, -1);
     } else if (written < 0 && errno != EINTR) {
-      closed_ = true;
       failure_ = errno;
     }
   }
   waiting_.clear();
-  return !closed_;
+  return !is_closed();
 }
 
 }  // namespace hauberk::tool

@@ -19,7 +19,7 @@ class output {
   }
   /// False from the first write on that failed.
   bool flush();
-  [[nodiscard]] bool is_closed() const { return closed_; }
+  [[nodiscard]] bool is_closed() const { return failure_ != 0; }
   /// Why the first write failed, as an errno; EPIPE = the reader went away.
   [[nodiscard]] int failure() const { return failure_; }
 
@@ -27,7 +27,6 @@ class output {
   static constexpr std::size_t gather_bytes = 256 * 1024;
   int file_;
   std::string waiting_;
-  bool closed_ = false;
   int failure_ = 0;
 };
 

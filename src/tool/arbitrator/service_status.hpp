@@ -18,8 +18,6 @@ class service_status {
   explicit service_status(std::chrono::milliseconds patience);
   service_status(const service_status&) = delete;
   service_status& operator=(const service_status&) = delete;
-  service_status(service_status&&) = delete;
-  service_status& operator=(service_status&&) = delete;
   ~service_status();
 
   /// The line of `systemctl status`.

@@ -10,7 +10,9 @@
 #include <boost/endian/conversion.hpp>
 #include <cerrno>
 #include <cstring>
+#include <functional>
 #include <memory>
+#include <mutex>
 #include <thread>
 #include <utility>
 
@@ -23,10 +25,8 @@
 #include "tool/node/feed.hpp"
 #include "tool/node/printer.hpp"
 #include "tool/node/reloader.hpp"
-#include "tool/node/sender.hpp"
 #include "tool/node/signals.hpp"
 #include "tool/node/source.hpp"
-#include "tool/node/waiting_force.hpp"
 #include "tool/options.hpp"
 #include "tool/output.hpp"
 #include "tool/stop.hpp"
@@ -51,6 +51,34 @@ result<std::unique_ptr<source>> open_source(const node_request& what, const conf
   return made(std::make_unique<line_source>(file, what.send_file, line_bytes_max));
 }
 
+constexpr const char* cannot_force = "this member cannot be made the group: ";
+
+/// USR2 at a node that still waits for its group: `join` has not returned yet, so the thread that takes
+/// signals has to call `force_primary`.
+class waiting_force {
+ public:
+  void set(std::function<result<void>()> force) {
+    const std::lock_guard hold(mutex_);
+    force_ = std::move(force);
+  }
+  /// False when the node does not wait: then it is for `node` to do it.
+  bool run(logger& log) {
+    std::function<result<void>()> force;
+    {
+      const std::lock_guard hold(mutex_);
+      force = force_;
+    }
+    const result<void> done = force ? force() : result<void>(error(errc::closed, ""));
+    if (!done && done.error().code == errc::closed) return false;
+    if (!done) log(log_level::warning, cannot_force + done.error().text);
+    return true;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::function<result<void>()> force_;
+};
+
 /// What the threads tell each other.
 struct shared {
   stop leave;  // requested: stop sending and leave
@@ -74,24 +102,6 @@ std::string words_of(const feed::balance& what, bool has_unread) {
   return text;
 }
 
-/// The sum over messages: position and length, each as 8 bytes big-endian, then the payload.
-class message_digest {
- public:
-  void add(const message& what) {
-    using boost::endian::native_to_big;
-    const std::array head{native_to_big(what.position), native_to_big(std::uint64_t{what.payload.size()})};
-    sum_.add(std::as_bytes(std::span(head)));
-    sum_.add(what.payload);
-    position_ = what.position;
-  }
-  [[nodiscard]] position_t position() const { return position_; }
-  [[nodiscard]] std::string hex() const { return sum_.hex(); }
-
- private:
-  tls::digest sum_;
-  position_t position_ = 0;
-};
-
 class node {
  public:
   node(const node_request& what, shared& state, logger& log)
@@ -109,13 +119,58 @@ class node {
 
  private:
   void send_and_leave(group& seat, source& input) {
-    const auto sent = send_all(seat, input, feed_, state_.leave, log_);
+    const auto sent = send_all(seat, input);
     if (!sent) send_failure_ = log_.said(sent.error());
     while (what_.stay && sent && state_.leave.wait(-1ms)) continue;
     // Who asked to leave by a signal does not wait long; the end of the input may, for what is in flight.
     const auto limit = state_.leave.requested() ? 10s : 60s;
     if (const auto left = seat.leave(limit); !left && left.error().code != errc::closed)
       log_(log_level::warning, "leaving: " + left.error().text);
+  }
+
+  /// Broadcasts with back-pressure, until the input has ended and with it every broadcast (see `feed`), the
+  /// node is to leave, or the group is closed. Errors: those of the input, once all before is in the stream,
+  /// and of `broadcast` but for those that waiting cures.
+  result<void> send_all(group& seat, source& input) {
+    result<void> reading;
+    while (!state_.leave.requested() && !seat.closed()) {
+      switch (feed_.next(!reading || input.is_over())) {
+        case feed::step::read:
+          if (const auto payloads = input.next(state_.leave))
+            feed_.add(*payloads);
+          else
+            reading = payloads.error();
+          break;
+        case feed::step::send:
+          if (auto offered = offer(seat); !offered)
+            return offered.error().code == errc::closed ? result<void>() : offered;
+          break;
+        case feed::step::wait:
+          (void)state_.leave.wait(-1ms);
+          break;
+        case feed::step::done:
+          return reading;
+      }
+    }
+    return {};
+  }
+
+  result<void> offer(group& seat) {
+    const auto accepted = feed_.offer([&](const batch& payloads) { return seat.broadcast(payloads); });
+    if (accepted) {
+      if (*accepted && std::exchange(lacks_quorum_, false))
+        log_(log_level::info, "primary again: sending goes on");
+    } else if (accepted.error().code == errc::window_full) {
+      auto waited = seat.wait_writable(feed_.offered_bytes(), 100ms);
+      if (!waited && waited.error().code == errc::closed) return waited.error();
+    } else if (accepted.error().code == errc::not_primary) {
+      if (!std::exchange(lacks_quorum_, true))
+        log_(log_level::warning, "not primary: sending waits until there is a quorum again");
+      (void)state_.leave.wait(50ms);
+    } else {
+      return accepted.error();
+    }
+    return {};
   }
 
   /// When everything has ended. What was only generated is nobody's loss.
@@ -141,7 +196,7 @@ class node {
       if (!next) continue;
       if (const auto* last = std::get_if<farewell>(&*next)) return finish(*last);
       if (const auto* one = std::get_if<message>(&*next)) {
-        sum_.add(*one);
+        add_to_digest(*one);
         if (one->mine()) feed_.end(one->ticket, outcome_kind::committed);
       } else if (const auto* end = std::get_if<outcome>(&*next)) {
         feed_.end(end->ticket, end->result);
@@ -156,7 +211,7 @@ class node {
   /// The engine answers at once: nothing has to be agreed on.
   void force(group& seat) {
     if (const auto done = seat.force_primary(); !done)
-      log_(log_level::warning, waiting_force::cannot_force + done.error().text);
+      log_(log_level::warning, cannot_force + done.error().text);
   }
 
   [[nodiscard]] std::function<result<config>()> file_reader() const {
@@ -172,8 +227,17 @@ class node {
     return exit_code_of(last.reason);
   }
 
+  /// The sum over messages: position and length, each as 8 bytes big-endian, then the payload.
+  void add_to_digest(const message& one) {
+    using boost::endian::native_to_big;
+    const std::array head{native_to_big(one.position), native_to_big(std::uint64_t{one.payload.size()})};
+    sum_.add(std::as_bytes(std::span(head)));
+    sum_.add(one.payload);
+    summed_upto_ = one.position;
+  }
+
   void print_digest() {
-    out_.add(print_.digest(sum_.position(), sum_.hex()));
+    out_.add(print_.digest(summed_upto_, sum_.hex()));
     flush();
   }
 
@@ -198,10 +262,12 @@ class node {
   logger& log_;
   output out_;
   printer print_;
-  message_digest sum_;
+  tls::digest sum_;
+  position_t summed_upto_ = 0;
   feed feed_{state_.leave};
   std::atomic<int> send_failure_ = done;
   bool is_output_lost_ = false;
+  bool lacks_quorum_ = false;  // as the sending thread has last logged
   reloader files_{file_reader(), log_};
 };
 
