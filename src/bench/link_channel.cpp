@@ -101,7 +101,6 @@ class end_point {
   end_point(const link::settings& how, tls::role as, tcp_socket over)
       : socket_(std::move(over)), link_(how, as, "127.0.0.1:1", clock_now()) {}
 
-  link::link& operator*() { return link_; }
   link::link* operator->() { return &link_; }
 
   void write_all() {
@@ -133,15 +132,13 @@ class end_point {
 
 class link_channel final : public channel {
  public:
-  link_channel(const shape& how, const cipher& what, const materials& from)
-      : how_(how), client_(nullptr), server_(nullptr) {
-    auto pair = connect_sockets();
-    client_ =
-        std::make_unique<end_point>(settings_of(what, from, true), tls::role::client, std::move(pair.first));
-    server_ = std::make_unique<end_point>(settings_of(what, from, false), tls::role::server,
-                                          std::move(pair.second));
-    auto accepted = std::async(std::launch::async, [this] { server_->greet(); });
-    client_->greet();
+  link_channel(const shape& how, const cipher& what, const materials& from,
+               std::pair<tcp_socket, tcp_socket> ends)
+      : how_(how),
+        client_(settings_of(what, from, true), tls::role::client, std::move(ends.first)),
+        server_(settings_of(what, from, false), tls::role::server, std::move(ends.second)) {
+    auto accepted = std::async(std::launch::async, [this] { server_.greet(); });
+    client_.greet();
     accepted.get();
     if (how.sample.empty()) how_.sample = base::buffer::copy(make_payload(how.write_bytes(), how.is_text));
   }
@@ -150,19 +147,19 @@ class link_channel final : public channel {
     for (std::size_t i = 0; i < writes; ++i) {
       if (sampled_ + how_.write_bytes() > how_.sample.size()) sampled_ = 0;
       const base::buffer messages = how_.sample.slice(sampled_, how_.write_bytes());
-      (*client_)->send(frame_of(how_, count_ == 1 ? messages : base::buffer::copy(messages.bytes()), next_));
+      client_->send(frame_of(how_, count_ == 1 ? messages : base::buffer::copy(messages.bytes()), next_));
       sampled_ += messages.size();
       next_ += count_;
-      if (how_.batch_bytes == 0 || (*client_)->queued_bytes() >= queued_bytes_most) write();
+      if (how_.batch_bytes == 0 || client_->queued_bytes() >= queued_bytes_most) write();
     }
     write();
   }
-  void end() noexcept override { client_->end(); }
+  void end() noexcept override { client_.end(); }
 
   std::size_t receive() override {
     for (std::size_t bytes = 0;; bytes = 0) {
-      if (!server_->read()) return 0;
-      while (const auto next = (*server_)->next_event()) {
+      if (!server_.read()) return 0;
+      while (const auto next = server_->next_event()) {
         const auto* message = std::get_if<wire::message>(&*next);
         if (message == nullptr) continue;
         const auto& what = std::get<replica::envelope>(*message).what;
@@ -174,12 +171,12 @@ class link_channel final : public channel {
 
  private:
   void write() {
-    client_->write_all();
-    while ((*client_)->next_event()) continue;
+    client_.write_all();
+    while (client_->next_event()) continue;
   }
 
   shape how_;
-  std::unique_ptr<end_point> client_, server_;
+  end_point client_, server_;
   std::size_t sampled_ = 0;
   const std::size_t count_ = how_.write_bytes() / how_.message_bytes;  // messages of a write
   base::sequence_t next_ = 1;
@@ -231,7 +228,7 @@ std::size_t frame_bytes(const shape& how) {
 }
 
 std::unique_ptr<channel> make_link(const shape& how, const cipher& what, const materials& from) {
-  return std::make_unique<link_channel>(how, what, from);
+  return std::make_unique<link_channel>(how, what, from, connect_sockets());
 }
 std::unique_ptr<greeter> make_link_greeter(const cipher& what, const materials& from) {
   return std::make_unique<link_greeter>(what, from);

@@ -8,10 +8,15 @@
 
 namespace hauberk::bench {
 
-/// User and system time of all threads, in seconds.
-[[nodiscard]] inline double cpu_seconds() {
+[[nodiscard]] inline rusage own_usage() {
   rusage used{};
   ::getrusage(RUSAGE_SELF, &used);
+  return used;
+}
+
+/// User and system time of all threads, in seconds.
+[[nodiscard]] inline double cpu_seconds() {
+  const rusage used = own_usage();
   const auto seconds = [](const timeval& part) {
     return static_cast<double>(part.tv_sec) + 1e-6 * static_cast<double>(part.tv_usec);
   };
@@ -20,17 +25,11 @@ namespace hauberk::bench {
 
 /// The most memory that was ever resident, in bytes.
 [[nodiscard]] inline std::uint64_t peak_memory_bytes() {
-  rusage used{};
-  ::getrusage(RUSAGE_SELF, &used);
-  return static_cast<std::uint64_t>(used.ru_maxrss) * 1024;
+  return static_cast<std::uint64_t>(own_usage().ru_maxrss) * 1024;
 }
 
 /// Pages that were touched for the first time, or again after they had been given back.
-[[nodiscard]] inline std::uint64_t page_faults() {
-  rusage used{};
-  ::getrusage(RUSAGE_SELF, &used);
-  return static_cast<std::uint64_t>(used.ru_minflt);
-}
+[[nodiscard]] inline std::uint64_t page_faults() { return static_cast<std::uint64_t>(own_usage().ru_minflt); }
 
 /// CLOCK_MONOTONIC in nanoseconds.
 [[nodiscard]] inline std::uint64_t now_ns() {

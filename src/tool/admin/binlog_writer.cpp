@@ -2,8 +2,8 @@
 // (2).
 #include "tool/admin/binlog_writer.hpp"
 
-#include <array>
 #include <boost/endian/conversion.hpp>
+#include <initializer_list>
 #include <string_view>
 #include <utility>
 
@@ -36,21 +36,15 @@ void binlog_writer::put_event(std::uint8_t type, const std::string& body) {
 
 // It says how long the fixed part of each type is, and that events have no checksum.
 void binlog_writer::put_format() {
-  constexpr auto fixed_parts =
-      std::to_array<std::pair<std::size_t, std::uint8_t>>({{query_event, 13},
-                                                           {format_event, 57 + event_types},
-                                                           {19, 8},
-                                                           {23, 8},
-                                                           {24, 8},
-                                                           {25, 8},  // table, rows
-                                                           {162, 19},
-                                                           {165, 13},
-                                                           {166, 8},
-                                                           {167, 8},
-                                                           {168, 8}});  // GTID; compressed statement and rows
   std::string version = "10.11.0-MariaDB", lengths(event_types, '\0');
   version.resize(50);
-  for (const auto& [type, bytes] : fixed_parts) lengths.at(type - 1) = static_cast<char>(bytes);
+  const auto set_length = [&](std::initializer_list<std::size_t> types, int bytes) {
+    for (const std::size_t type : types) lengths.at(type - 1) = static_cast<char>(bytes);
+  };
+  set_length({query_event, 165}, 13);  // statement, also compressed
+  set_length({format_event}, 57 + event_types);
+  set_length({19, 23, 24, 25, 166, 167, 168}, 8);  // table; rows, also compressed
+  set_length({162}, 19);                           // GTID
   put_event(format_event,
             number(4, 2) + version + number(0, 4) + number(head_bytes, 1) + lengths + number(0, 5));
 }

@@ -33,7 +33,7 @@ struct contents {
   uuid history;
   replica::view_ptr members;  ///< the newest view in it
   position_t members_at = 0;
-  std::uint64_t messages = 0, payload_bytes = 0, views = 0;
+  std::uint64_t messages = 0, payload_bytes = 0;
   position_t read_upto = 0;
   std::string damage;  ///< why it was read no further
   ending_counts transactions;
@@ -43,7 +43,6 @@ void count(const replica::past& record, contents& into) {
   position_t at = record.first();
   for (const replica::order_item& item : record.what.items) {
     if (const auto* view = std::get_if<replica::order_view>(&item)) {
-      ++into.views;
       into.members = view->what;
       into.members_at = at;
     }

@@ -6,17 +6,14 @@
 
 #include "api/options/option_change.hpp"
 #include "api/options/option_table.hpp"
+#include "base/format.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
 
-std::string wide(std::string_view text, std::size_t width) {
-  std::string made(text);
-  made.resize(std::max(width, made.size()), ' ');
-  return made + "  ";
-}
+constexpr const char* option_row = "{:<25}  {:<13}  {:<13}  {}\n";
 
 std::string line_of(const options::row& one, const options_request& what) {
   const std::string_view scope = options::scope_of(one.change);
@@ -28,8 +25,8 @@ std::string line_of(const options::row& one, const options_request& what) {
                                   {"meaning", one.meaning}}
                .dump() +
            '\n';
-  std::string text = wide(one.key, 25) + wide(one.fallback.empty() ? "-" : one.fallback, 13) +
-                     wide(scope, 13) + std::string(one.meaning) + '\n';
+  std::string text =
+      fmt::format(option_row, one.key, one.fallback.empty() ? "-" : one.fallback, scope, one.meaning);
   if (!what.keys.empty() && !one.allowed.empty()) text += "  allowed: " + std::string(one.allowed) + '\n';
   return text;
 }
@@ -37,8 +34,7 @@ std::string line_of(const options::row& one, const options_request& what) {
 }  // namespace
 
 std::string list_options(const options_request& what) {
-  std::string text;
-  if (!what.json) text = wide("KEY", 25) + wide("DEFAULT", 13) + wide("CHANGES", 13) + "MEANING\n";
+  std::string text = what.json ? "" : fmt::format(option_row, "KEY", "DEFAULT", "CHANGES", "MEANING");
   for (const options::row& one : options::rows()) {
     const auto is_it = [&](const std::string& key) { return options::find(key) == &one; };
     if (what.keys.empty() || std::ranges::any_of(what.keys, is_it)) text += line_of(one, what);

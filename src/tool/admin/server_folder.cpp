@@ -12,15 +12,6 @@
 #include "wsrep/folder/galera_cache.hpp"
 
 namespace hauberk::tool {
-namespace {
-
-/// Nothing at the end of the file, or at damage.
-std::optional<history::past> next_record(history::ring::cursor& from) {
-  auto record = from.next();
-  return record ? std::move(*record) : std::nullopt;
-}
-
-}  // namespace
 
 server_folder::server_folder(const config& options, const std::optional<recovered_position>& tables,
                              bool is_bootstrap) {
@@ -68,9 +59,9 @@ position_t server_folder::end_of(const history::ring& all, position_t tables) co
     has_index = has_index || (one.position <= tables && one.what && !one.what->joined.empty());
   };
   auto from = all.read(first);
-  while (const auto record = next_record(from)) {
-    engine::each_event(*record, first, take_message, take_filler);
-    readable = std::max(readable, record->last());
+  for (auto record = from.next(); record && *record; record = from.next()) {  // to the end, or to damage
+    engine::each_event(**record, first, take_message, take_filler);
+    readable = std::max(readable, (*record)->last());
   }
   return has_index ? std::min(readable, applicable) : tables;
 }
