@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "authority/signing.hpp"
-#include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
 namespace {

@@ -1,6 +1,5 @@
 #include "tool/admin/position.hpp"
 
-#include <charconv>
 #include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -9,6 +8,7 @@
 #include <string_view>
 
 #include "api/options/values.hpp"
+#include "base/options.hpp"
 #include "engine/state_file/state_file.hpp"
 #include "history/keeper.hpp"
 #include "history/ring.hpp"
@@ -40,10 +40,9 @@ std::optional<recovered_position> position_of(std::string_view text) {
   if (!history || colon == text.npos) return std::nullopt;
   const std::string_view digits = text.substr(colon + 1);
   if (digits == "-1") return recovered_position{};
-  position_t position = 0;
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), position);
-  if (read.ec != std::errc() || read.ptr != digits.data() + digits.size()) return std::nullopt;
-  return recovered_position{*history, position};
+  const auto position = base::options::parse_number(digits);
+  if (!position) return std::nullopt;
+  return recovered_position{*history, *position};
 }
 
 /// Of a service. Nil if there is no sound snapshot.

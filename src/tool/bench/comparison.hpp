@@ -1,7 +1,6 @@
 // What `hauberk bench` has measured, and what follows from it.
 #pragma once
 
-#include <cstddef>
 #include <string>
 #include <vector>
 

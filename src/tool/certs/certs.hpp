@@ -36,7 +36,7 @@ struct show_request {
   bool json = false;
 };
 
-/// Makes one in these files, and says so.
+/// Makes an authority in these files, and says so.
 result<void> make_authority(const certs_request& how, const std::string& name, const tls::pair_files& into,
                             std::int64_t now);
 

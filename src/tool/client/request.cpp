@@ -91,7 +91,6 @@ result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_req
   made.shown = open.peer();
   made.name = std::move(hello->name);
   made.process = hello->process;
-  made.clock = hello->clock;
   for (;;) {
     auto said = open.next_message();
     if (!said && wish.asks_links) return said.error();

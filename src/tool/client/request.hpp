@@ -39,7 +39,6 @@ struct answer {
   std::vector<mesh::member_report> members;   ///< where the link matrix was asked for
   std::string name;                           ///< of the member that answers
   uuid process{};                             ///< the same
-  std::int64_t clock = 0;                     ///< its time, in seconds since 1970; 0 = not told
   std::optional<wire::node_report> report{};  ///< where it was asked for
   mesh::hello greeting{};
   std::optional<tls::certificate> shown{};  ///< nothing in a plaintext group

@@ -61,8 +61,12 @@ class comparing {
 
  private:
   comparison_with_node without(const std::string& what, const std::string& why) {
-    made_.all.push_back(tls::warning("in force", "not compared: " + what, "the reason: " + why,
-                                     what + " could not be compared with the running node"));
+    made_.all.push_back({grade::warning,
+                         "in force",
+                         {},
+                         "not compared: " + what,
+                         "the reason: " + why,
+                         what + " could not be compared with the running node"});
     return std::move(made_);
   }
 

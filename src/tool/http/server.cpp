@@ -126,7 +126,7 @@ class exchange {
     if (!pipe_) return void(line_.send(bytes));
     if (!pipe_->write(bytes)) return;
     pipe_->shut_down();
-    void(line_.send_output(*pipe_));
+    (void)line_.send_output(*pipe_);
   }
 
   const int socket_;

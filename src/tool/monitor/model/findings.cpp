@@ -193,8 +193,8 @@ class examination {
                                                    : cause_of_waiting(member),
                   fmt::format("If this lasts, read its {}, which says what it is waiting for.", log_name()));
     if (member.is == standing::member) check_state(member);
-    if (!member.own || member.own->said.clock == 0) return;
-    const std::string skew = mesh::clock_words(member.own->said.clock - member.own->time_ms / 1000);
+    if (!member.own || member.own->said.greeting.clock == 0) return;
+    const std::string skew = mesh::clock_words(member.own->said.greeting.clock - member.own->time_ms / 1000);
     if (!skew.empty())
       add(severity::warning, "clock", name, "The clock of " + name + " differs from this machine's",
           "It is " + skew + ", so the machines may disagree on whether a certificate is valid.",
