@@ -94,9 +94,8 @@ int hauberk_interrupt(const void* context) {
 
 int hauberk_noted_generation(const char* state_file, uint64_t* generation, hauberk_error* error) {
   return guarded(error, [&] {
-    place(generation, "generation") =
-        hauberk::noted_generation(std::string(text(state_file, "state_file"))).value_or(0);
-    return HAUBERK_OK;
+    uint64_t& to = place(generation, "generation");
+    to = hauberk::noted_generation(std::string(text(state_file, "state_file"))).value_or(0);
   });
 }
 
@@ -392,7 +391,10 @@ int hauberk_get_prometheus(hauberk_group* group, const char** text, hauberk_erro
 }
 
 int hauberk_get_port(hauberk_group* group, uint16_t* port, hauberk_error* error) {
-  return guarded(error, [&] { place(port, "port") = (*ledger::here().find(group))->port(); });
+  return guarded(error, [&] {
+    uint16_t& to = place(port, "port");
+    to = (*ledger::here().find(group))->port();
+  });
 }
 
 int hauberk_free(const void* what) {

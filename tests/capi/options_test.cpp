@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include <csignal>
+#include <cstdint>
 #include <future>
 
 #include "capi/cluster.hpp"
@@ -42,6 +43,20 @@ TEST_F(COptions, AreReadAsTheyAreNow) {
   ASSERT_EQ(hauberk_get_options_now(group, &all, &why_), HAUBERK_OK) << why_.text;
   EXPECT_THAT(all, HasSubstr("evs.inactive_timeout = PT20S; "));
   EXPECT_EQ(hauberk_free(all), HAUBERK_OK);
+}
+
+TEST_F(COptions, ASuccessReplacesAnEarlierErrorAndAnErrorClearsTheResult) {
+  std::uint64_t generation = 7;
+  EXPECT_EQ(hauberk_noted_generation(nullptr, &generation, &why_), HAUBERK_MISUSE);
+  EXPECT_EQ(why_.code, HAUBERK_MISUSE);
+  EXPECT_EQ(generation, 0U);
+  EXPECT_EQ(hauberk_noted_generation("no-such.state", &generation, &why_), HAUBERK_OK);
+  EXPECT_EQ(why_.code, HAUBERK_OK);
+  EXPECT_STREQ(why_.text, "");
+
+  std::uint16_t port = 7;
+  EXPECT_EQ(hauberk_get_port(nullptr, &port, &why_), HAUBERK_MISUSE);
+  EXPECT_EQ(port, 0U);
 }
 
 TEST_F(COptions, ASignalHandlerCutsAGroupOff) {
