@@ -54,8 +54,7 @@ void print_metrics() {
   for (const metric_section& section : metric_sections()) {
     print_head(section.heading, {"name", "C++ member", "type", "meaning"});
     for (const metric_row& row : section.rows)
-      print_row({code(row.name), code(row.member.name), prometheus_type(row),
-                 row.manual.empty() ? row.help : row.manual});
+      print_row({code(row.name), code(row.member.name), prometheus_type(row), row.help});
   }
   print_head("Reasons for refused links", {"reason", "meaning"});
   for (const refusal_reason& reason : refusal_reasons()) print_row({code(reason.label), reason.manual});

@@ -20,12 +20,13 @@ TEST(OptionList, HasEveryOptionWithAMeaning) {
     const auto one = nlohmann::json::parse(line);
     EXPECT_EQ(one["key"], options::rows()[count].key);
     EXPECT_NE(one["meaning"], "") << one["key"];
-    EXPECT_NE(options::rows()[count].manual, "") << one["key"];
+    EXPECT_EQ(one["meaning"].get<std::string>().find_first_of("`[]"), std::string::npos) << one["key"];
   }
   EXPECT_EQ(count, options::rows().size());
   const std::string named = list_options({{"wsrep_node_name"}, false});
   EXPECT_THAT(named, HasSubstr("node.name "));
   EXPECT_THAT(named, HasSubstr("allowed: 1 to 255 bytes"));
+  EXPECT_THAT(list_options({{"pc.weight"}, false}), HasSubstr("This member's votes in every quorum."));
 }
 
 TEST(Log, LinesAsJsonHaveTheirFields) {

@@ -38,8 +38,7 @@ struct metric_row {
   std::string_view name;  ///< for Prometheus; the ending `_total` makes it a counter
   metric_source source;
   metric_unit unit = metric_unit::plain;
-  std::string_view help;            ///< one line for Prometheus and for the manual
-  std::string_view manual = {};     ///< replaces `help` in the manual; may be Markdown
+  std::string_view help;            ///< one line of Markdown, for the manual and for Prometheus
   bool needs_history_file = false;  ///< left out of the Prometheus text while that file is missing or empty
   metric_member member = {};        ///< a new metric has none, so that the ABI stays as it is
 };

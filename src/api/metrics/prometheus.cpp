@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "api/markup.hpp"
 #include "api/metrics/metrics.hpp"
 #include "base/prometheus.hpp"
 
@@ -60,7 +61,7 @@ class page {
     sample(name + "_count", "", std::to_string(so_far));
   }
   void begin(const metric_row& row) {
-    text_ += base::prometheus::heading(row.name, row.help, prometheus_type(row));
+    text_ += base::prometheus::heading(row.name, without_markup(row.help), prometheus_type(row));
   }
   void sample(std::string_view name, const std::string& more_labels, std::string_view value) {
     text_ += base::prometheus::sample(name, labels_ + more_labels, value);

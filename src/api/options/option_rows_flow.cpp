@@ -150,14 +150,12 @@ section timeout_options() {
        .fallback = "PT0.1S",
        .change = change_kind::group,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.keepalive_period; }),
-       .meaning = "time between two heartbeats",
        .manual = "The time between two heartbeats."},
       {.key = "evs.suspect_timeout",
        .type = option_type::duration,
        .fallback = "PT1S",
        .change = change_kind::group,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.suspect_timeout; }),
-       .meaning = "after this silence a member is suspected, and is no longer primary itself",
        .manual = "After this much silence, the others suspect a member, and replace it if it is the leader. "
                  "By then the silent member has stopped being primary."},
       {.key = "evs.inactive_timeout",
@@ -165,14 +163,12 @@ section timeout_options() {
        .fallback = "PT5S",
        .change = change_kind::node,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.replication.inactive_timeout; }),
-       .meaning = "after this silence a member is removed",
        .manual = "After this much silence, a member is removed from the group."},
       {.key = "gmcast.peer_timeout",
        .type = option_type::duration,
        .fallback = "PT3S",
        .change = change_kind::node,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.sockets.dial_timeout; }),
-       .meaning = "limit for opening a connection; then the log names a joining node's missing links",
        .manual = "The time limit for opening a connection. After this time, the log output names any link "
                  "that a joining node still lacks."},
       {.key = "gmcast.time_wait",
@@ -180,7 +176,6 @@ section timeout_options() {
        .fallback = "PT1S",
        .change = change_kind::node,
        .apply = duration_at(1ms, 1h, [](draft& v) { return &v.meshing.retry_max; }),
-       .meaning = "longest pause between two attempts to connect to an address",
        .manual = "The longest pause between two attempts to connect to an address."},
   };
   return {"Timeouts", std::move(all)};
@@ -194,7 +189,6 @@ section flow_options() {
        .allowed = "a size above 0, such as 16M",
        .change = change_kind::node,
        .apply = set_send_window,
-       .meaning = "this node's broadcasts that may be on their way; a larger payload is sent alone",
        .manual = "The amount of this node's broadcasts that may be [uncommitted](../concepts.md#limits). A "
                  "larger payload is sent on its own. The default shrinks to a quarter of the history in "
                  "memory if that is less. A value that you set must fit into that history."},
@@ -204,7 +198,6 @@ section flow_options() {
        .allowed = "a size above 0, such as 64M, or a number of messages",
        .change = change_kind::node,
        .apply = set_backlog,
-       .meaning = "how far this node's application may be behind before gcs.fc_policy acts",
        .manual = "How far this node's application may [fall behind](../membership.md#slow-applications) "
                  "before `gcs.fc_policy` applies."},
       {.key = "gcs.fc_policy",
@@ -212,7 +205,6 @@ section flow_options() {
        .allowed = "throttle, demote or evict",
        .change = change_kind::group,
        .apply = set_flow_policy,
-       .meaning = "what happens when an application is too far behind",
        .manual = "What the group does when an application is too far behind."},
       {.key = "gcs.max_lag",
        .type = option_type::duration,
@@ -220,7 +212,6 @@ section flow_options() {
        .allowed = "a duration of 0 to 24 hours, such as 3s",
        .change = change_kind::node,
        .apply = duration_at(0ms, 24h, [](draft& v) { return &v.replication.lag_max; }),
-       .meaning = "how long this node's application may be behind before it is said to lag; 0: never",
        .manual = "How long this node's application may be behind before it [lags](../membership.md#lag). A "
                  "MariaDB server then says Joined. 0 turns that off."},
       {.key = "gcs.max_failover",
@@ -229,30 +220,25 @@ section flow_options() {
        .allowed = "a duration of 0 to 24 hours, such as 5s",
        .change = change_kind::node,
        .apply = duration_at(0ms, 24h, [](draft& v) { return &v.replication.failover_max; }),
-       .meaning = "a MariaDB server slows its writers if all others need longer for their backlog; 0: never",
        .manual = "A MariaDB server [slows its writers](../mariadb.md#slow-servers) while all other servers "
-                 "would need longer than this for their backlog. 0 turns that off. In other programs it "
-                 "only sets `hauberk_failover_slow`."},
+                 "would need longer than this for their backlog. 0 turns that off. In other programs it only "
+                 "sets `hauberk_failover_slow`."},
       {.key = "gcs.batch_delay",
        .type = option_type::duration,
        .fallback = "PT0S",
        .allowed = "a duration of 0 to 50ms, such as 5ms",
        .change = change_kind::node,
        .apply = duration_at(0ms, 50ms, [](draft& v) { return &v.replication.batch_delay; }),
-       .meaning = "under load, how long messages may gather for members that only listen; 0: never",
-       .manual = "How long messages may be collected into [batches](../membership.md#batches). 0 turns "
-                 "batches off."},
+       .manual = "How long messages for members that only listen may be collected into "
+                 "[batches](../membership.md#batches) under load. 0 turns batches off."},
       {.key = "gcs.read_lease",
        .fallback = "never",
        .allowed = "yes, no, auto or never",
        .change = change_kind::node,
        .apply = set_read_lease,
-       .meaning = "whether this node answers fences by itself, and commits wait for it; auto: if that pays; "
-                  "never: its fences rely on no clock",
-       .manual =
-           "Whether this node asks for a [read lease](../membership.md#read-leases). With `auto` it does "
-           "so while that saves more time than it costs. With `never` its fences rely on no clock, even "
-           "while it leads."},
+       .manual = "Whether this node asks for a [read lease](../membership.md#read-leases): it then answers "
+                 "fences by itself, and commits wait for it. With `auto` it asks while that saves more time "
+                 "than it costs. With `never` its fences rely on no clock, even while it leads."},
       {.key = "gcs.max_packet_size",
        .type = option_type::integer,
        .fallback = "1M",
@@ -260,7 +246,6 @@ section flow_options() {
        .change = change_kind::node,
        .apply = size_at(1U << 10U, base::limits::frame_payload_bytes_max,
                         [](draft& v) { return &v.replication.chunk_bytes; }),
-       .meaning = "larger payloads are sent in pieces of this size",
        .manual = "Larger payloads are sent in pieces of this size."},
       {.key = "repl.max_ws_size",
        .type = option_type::integer,
@@ -269,16 +254,13 @@ section flow_options() {
        .change = change_kind::node,
        .apply = size_at(1, base::limits::payload_bytes_max,
                         [](draft& v) { return &v.replication.payload_bytes_max; }),
-       .meaning = "largest payload. A MariaDB server: largest that it sends",
        .manual = "The largest payload that this node sends or receives. Other members refuse to send more, "
-                 "and name "
-                 "this node. At a MariaDB server, it limits only what the server sends."},
+                 "and name this node. At a MariaDB server, it limits only what the server sends."},
       {.key = "cert.optimistic_pa",
        .type = option_type::boolean,
        .fallback = "yes",
        .change = change_kind::node,
        .apply = check_boolean,
-       .meaning = "at a MariaDB server: no applies a transaction after all that its sender had",
        .manual = "With `no`, a MariaDB server applies a transaction only after everything that the "
                  "originating server had committed before it."},
       {.key = "repl.nonblocking_ddl",
@@ -286,15 +268,12 @@ section flow_options() {
        .allowed = "no, yes or with_binlog",
        .change = change_kind::node,
        .apply = check_nonblocking_ddl,
-       .meaning = "at a MariaDB server: other tables commit during an ALTER TABLE",
-       .manual =
-           "Whether [other tables commit](../schema-changes.md#non-blocking-ddl) during an `ALTER TABLE` "
-           "that a client of this MariaDB server sends."},
+       .manual = "Whether [other tables commit](../schema-changes.md#non-blocking-ddl) during an `ALTER "
+                 "TABLE` that a client of this MariaDB server sends."},
       {.key = "io.threads",
        .type = option_type::integer,
        .allowed = "1 to 256",
        .apply = size_at(1, 256, [](draft& v) { return &v.sockets.io_threads; }),
-       .meaning = "threads that encrypt in parallel under load. Default: one a peer, fewer than cores",
        .manual = "The number of threads that encrypt in parallel under load. The default is one per "
                  "configured peer and at least two, but fewer than there are cores."},
       {.key = "socket.ssl_compression",
@@ -302,33 +281,28 @@ section flow_options() {
        .allowed = "none, lz4, zstd, zstd:1 to zstd:19, yes (lz4) or no (none)",
        .change = change_kind::group,
        .apply = set_compression,
-       .meaning = "compression of what the links carry",
        .manual = "The compression of payloads, which happens before encryption."},
       {.key = "socket.compression_min",
        .type = option_type::integer,
        .fallback = "512",
        .allowed = "a size up to 1G",
        .apply = size_at(0, 1U << 30U, [](draft& v) { return &v.compression.threshold; }),
-       .meaning = "smaller frames are not compressed",
        .manual = "Frames below this size are not compressed."},
       {.key = "socket.checksum",
        .type = option_type::integer,
        .fallback = "2",
        .allowed = "0, 1 or 2",
        .apply = set_checksum,
-       .meaning = "1 and 2 add a CRC-32C to each plaintext frame; TLS needs none",
        .manual = "1 and 2 both add a CRC-32C to each frame of a plaintext link. TLS links need none."},
       {.key = "socket.recv_buf_size",
        .fallback = "auto",
        .allowed = "auto, or a size up to 1G",
        .apply = kernel_buffer_at([](draft& v) { return &v.sockets.receive_buffer_bytes; }),
-       .meaning = "the kernel's receive buffer of each link",
        .manual = "The size of the kernel's receive buffer for each link."},
       {.key = "socket.send_buf_size",
        .fallback = "auto",
        .allowed = "auto, or a size up to 1G",
        .apply = kernel_buffer_at([](draft& v) { return &v.sockets.send_buffer_bytes; }),
-       .meaning = "the kernel's send buffer of each link",
        .manual = "The size of the kernel's send buffer for each link."},
   };
   return {"Flow control and performance", std::move(all)};
@@ -341,7 +315,6 @@ section history_options() {
        .fallback = "128M",
        .allowed = "a size from 256K on, such as 128M",
        .apply = size_at(256U << 10U, size_max, [](draft& v) { return &v.replication.window_bytes; }),
-       .meaning = "size of the history that is kept for members that were away",
        .manual = "The size of the [history](../history.md) that this node keeps for members that were away. "
                  "A history file has at least 8M."},
       {.key = "gcache.mem_size",
@@ -349,51 +322,45 @@ section history_options() {
        .fallback = "128M",
        .allowed = "0 for the default, or a size from 256K on",
        .apply = set_history_memory,
-       .meaning = "part of the history that is also in memory; flow control uses this size",
-       .manual = "The part of the history that is also kept in memory. It is raised to `evs.send_window` if "
-                 "you set that higher."},
+       .manual = "The part of the history that is also kept in memory. Flow control uses this size. It is "
+                 "raised to `evs.send_window` if you set that higher."},
       {.key = "gcache.dir",
        .allowed = "a folder",
        .apply = text_at([](draft& v) { return &v.history_dir; }),
-       .meaning = "folder of the history file. Default: node.state_dir. Empty: only in memory",
        .manual = "The directory of the history file. The default is `node.state_dir`. With an empty value, "
                  "the history is kept only in memory."},
       {.key = "gcache.name",
        .fallback = "hauberk.history",
        .allowed = "the name of a file, without a folder",
        .apply = set_history_name,
-       .meaning = "name of the history file",
        .manual = "The name of the history file. If you set `node.state_file`, the default is `history.` "
                  "followed by that name. A MariaDB server ignores this option."},
       {.key = "gcache.spool_size",
        .fallback = "auto",
        .allowed = "a size such as 20G, or auto for half of the volume's free space",
        .apply = set_spool_size,
-       .meaning = "disk space beyond gcache.size for a slow application or a joiner; 0: none",
-       .manual = "The disk space that the [spool](../history.md#the-spool) may use. 0 turns the spool off."},
+       .manual = "The disk space beyond `gcache.size` that the [spool](../history.md#the-spool) may use for "
+                 "a slow application or a joiner. 0 turns the spool off."},
       {.key = "gcache.encryption",
        .allowed = yes_or_no,
        .apply = set_encryption,
-       .meaning = "encrypts the history file and the spool. Default: yes if there is a key file",
-       .manual =
-           "Whether the history file and the spool are [encrypted](../history.md#encryption). The default "
-           "is `yes` if a key file is set. Without a key file, `yes` is ignored with a warning."},
+       .manual = "Whether the history file and the spool are [encrypted](../history.md#encryption). The "
+                 "default is `yes` if a key file is set. Without a key file, `yes` is ignored with a "
+                 "warning."},
       {.key = "gcache.encryption_key_file",
        .allowed = "a file with at least 16 random bytes: raw, hex or base64",
        .change = change_kind::node,
        .apply = text_at([](draft& v) { return &v.encryption.key_file; }),
-       .meaning = "file with the key of the history file",
-       .manual = "The key of the history file. Naming another file while the node runs "
-                 "[changes the key](../history.md#change-the-key)."},
+       .manual = "The key of the history file. Naming another file while the node runs [changes the "
+                 "key](../history.md#change-the-key)."},
       {.key = "gcache.encryption_old_key_file",
        .allowed = "a file with a key",
        .apply = text_at([](draft& v) { return &v.encryption.old_key_file; }),
-       .meaning = "file with the former key, to change the key at a start",
-       .manual = "The former key. It is read only if the key above does not open the history file."},
+       .manual = "The former key, to change the key at a start. It is read only if "
+                 "`gcache.encryption_key_file` does not open the history file."},
       {.key = "allocator.disk_pages_encryption",
        .allowed = yes_or_no,
        .apply = set_spool_encryption,
-       .meaning = "see gcache.encryption, which covers the spool",
        .manual = "The spool follows `gcache.encryption`. If that is off, `yes` is ignored with a warning."},
   };
   return {"History", std::move(all)};

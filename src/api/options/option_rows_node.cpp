@@ -155,63 +155,54 @@ section identity_options() {
       {.key = "node.name",
        .allowed = "1 to 255 bytes",
        .apply = [](draft& v, auto& t) { return set_name(v.name, t); },
-       .meaning = "this member's name; its certificate must have it. Default: the host name",
-       .manual = "The name of this member, which must be unique in the group. The default is the host name."},
+       .manual = "The name of this member. It must be unique in the group, and fit the certificate "
+                 "(`socket.ssl_identity`). The default is the host name."},
       {.key = "group.name",
        .allowed = "1 to 255 bytes",
        .apply = [](draft& v, auto& t) { return set_name(v.group, t); },
-       .meaning = "the same at all nodes of a group; others are refused",
        .manual = "The name of the group. Nodes with a different name are refused."},
       {.key = profile_key,
        .fallback = "program",
        .allowed = "program or mariadb",
        .apply = check_profile,
-       .meaning = "mariadb: the defaults of the provider for MariaDB, which sets it",
        .manual = "`mariadb` selects the [defaults for MariaDB](#defaults-at-a-mariadb-server). The provider "
                  "sets it by itself."},
       {.key = "gmcast.listen_addr",
        .allowed = addresses,
        .apply = set_listen,
-       .meaning = "address that this node listens on. Default: all IPv4 addresses, with base_port",
        .manual = "The addresses that this node listens on. The default is all IPv4 addresses, with "
-                 "`base_port`, and "
-                 "also IPv6 if [a configured address needs that](../operating.md#addresses)."},
+                 "`base_port`, and also IPv6 if [a configured address needs "
+                 "that](../operating.md#addresses)."},
       {.key = "gmcast.peers",
        .allowed = addresses,
        .change = change_kind::node,
        .apply = set_peers,
-       .meaning = "members that this node connects to first; they tell it of the others",
        .manual = "The members that this node contacts first. They tell it about the others."},
       {.key = "node.address",
        .allowed = "host or host:port",
        .apply = set_node_address,
-       .meaning = "address that other members connect to. Default: the host that they see",
-       .manual = "The [address](../operating.md#addresses) at which other members should reach this node. "
-                 "By default they use the host that they see."},
+       .manual = "The [address](../operating.md#addresses) at which other members should reach this node. By "
+                 "default they use the host that they see."},
       {.key = "node.health_addr",
        .allowed = "host:port, or *:port for all addresses",
        .apply = check_health_address,
-       .meaning = "at a MariaDB server: address at which it answers health checks over HTTP",
        .manual = "The address at which a MariaDB server answers the [health checks](../load-balancers.md) of "
                  "load balancers. By default it answers none."},
       {.key = "base_host",
        .allowed = "a host name or address",
        .apply = [](draft& v, auto& t) { return set_host(v.base_host, t); },
-       .meaning = "this node's host name or address for other members, without a port",
-       .manual = "The host part of this node's address, if `node.address` is not set."},
+       .manual = "This node's host for other members, without a port, if `node.address` is not set."},
       {.key = "base_port",
        .type = option_type::integer,
        .fallback = "4567",
        .allowed = "a port, 1 to 65535",
        .apply = number_at(1, 65535, [](draft& v) { return &v.base_port; }),
-       .meaning = "port for addresses that have none",
        .manual = "The port for addresses that have none."},
       {.key = "gmcast.segment",
        .type = option_type::integer,
        .fallback = "0",
        .allowed = "0 to 255",
        .apply = number_at(0, 255, [](draft& v) { return &v.replication.segment; }),
-       .meaning = "this node's data centre: a message crosses to each other segment once",
        .manual = "This node's [data centre](../data-centres.md). A message crosses to each other segment "
                  "once, and a node prefers donors in its own segment."},
       {.key = "gmcast.isolate",
@@ -220,19 +211,16 @@ section identity_options() {
        .allowed = "0 or 1",
        .change = change_kind::isolation,
        .apply = boolean_at([](draft& v) { return &v.is_isolated; }),
-       .meaning = "1 closes all links and the port; 0 opens them again",
        .manual = "1 closes all links and the port. 0 opens them again."},
       {.key = "node.state_dir",
        .allowed = "a folder",
        .apply = text_at([](draft& v) { return &v.state_dir; }),
-       .meaning = "folder of the state file and the history file. Required, unless pc.durable=no",
        .manual = "The directory of the state file and the history file. Without it, a node with a vote needs "
                  "`pc.durable=no`, and counts as a new node after a restart."},
       {.key = "node.state_file",
        .fallback = "hauberk.state",
        .allowed = "the name of a file, without a folder, of at most 200 bytes",
        .apply = set_state_file,
-       .meaning = "name of the state file; revocation lists are kept beside it",
        .manual = "The name of the state file. CRLs are stored next to it. To change it later, rename that "
                  "file and the history file."},
   };
@@ -247,104 +235,88 @@ section membership_options() {
        .allowed = "yes, no, true, false, on, off, 1, 0, or force",
        .change = change_kind::bootstrap,
        .apply = set_bootstrap,
-       .meaning = "begins a new group. While running: makes this node and those it reaches the group",
        .manual = "At startup, it starts a new group, and `force` does so even if other nodes may have newer "
-                 "data. At a running node, it "
-                 "[forces a primary](../operating.md#most-nodes-are-gone-for-good)."},
+                 "data. At a running node, it [forces a "
+                 "primary](../operating.md#most-nodes-are-gone-for-good) of this node and those that it "
+                 "reaches."},
       {.key = "pc.bootstrap_expect",
        .allowed = "the names of the members, each once, such as db1,db2,db3",
        .apply = set_expected_members,
-       .meaning = "a new group begins at the first of these nodes, once all are there and none has a history",
        .manual = "The first of these nodes [starts a new group](../operating.md#start-a-group) once all of "
                  "them run and none has a history. The option can stay set at all nodes."},
       {.key = "pc.restored",
        .type = option_type::boolean,
        .fallback = "no",
        .apply = boolean_at([](draft& v) { return &v.is_restored; }),
-       .meaning =
-           "with pc.bootstrap: the state is a backup, and what the history file has after it is set aside",
        .manual = "At a node that bootstraps: its state is a [restored "
-                 "backup](../durability.md#restore-a-backup), so "
-                 "the newer messages of its history file are not delivered again."},
+                 "backup](../durability.md#restore-a-backup), so the newer messages of its history file are "
+                 "set aside, and not delivered again."},
       {.key = "pc.overrule",
        .type = option_type::boolean,
        .fallback = "yes",
        .apply = boolean_at([](draft& v) { return &v.overrules; }),
-       .meaning = "with pc.bootstrap: nodes that have newer data give them up, without pc.accept_history",
-       .manual =
-           "At a node that bootstraps or is forced. With `no`, nodes that have newer data keep them and "
-           "refuse to join, until you start them with `pc.accept_history`. A server that comes from Galera "
-           "takes an SST all the same."},
+       .manual = "At a node that bootstraps or is forced: nodes that have newer data give them up. With "
+                 "`no`, they keep them and refuse to join, until you start them with `pc.accept_history`. A "
+                 "server that comes from Galera takes an SST all the same."},
       {.key = "pc.accept_history",
        .allowed = "the UUID that the error names",
        .apply = set_accepted_history,
-       .meaning = "a node may give up its data for the unrelated or split-off group that has this history",
-       .manual = "Lets a node give up its data for an [unrelated "
-                 "group](../durability.md#commits-that-the-group-lacks), for one that has [missed a "
-                 "force](../outage.md#afterwards) or a restore, or for the other side of a [split "
+       .manual = "Lets a node give up its data for the group with this history: an [unrelated "
+                 "one](../durability.md#commits-that-the-group-lacks), one that has [missed a "
+                 "force](../outage.md#afterwards) or a restore, or the other side of a [split "
                  "brain](../outage.md#split-brain). It also saves a restored server an SST in a cluster that "
                  "has [Galera's UUID](../galera.md#change-a-cluster-over)."},
       {.key = "pc.recovery",
        .type = option_type::boolean,
        .fallback = "yes",
        .apply = boolean_at([](draft& v) { return &v.replication.recovers; }),
-       .meaning = "after a crash of all nodes the group re-forms by itself",
-       .manual =
-           "Lets the group re-form by itself after all nodes have crashed. A durable group always does."},
+       .manual = "Lets the group re-form by itself after all nodes have crashed. A durable group always "
+                 "does."},
       {.key = "pc.durable",
        .type = option_type::boolean,
        .fallback = "yes",
        .change = change_kind::group,
        .apply = boolean_at([](draft& v) { return &v.is_durable; }),
-       .meaning = "nothing is delivered before it is on the disks of a quorum",
-       .manual =
-           "Makes commits [durable](../durability.md): nothing is delivered before it is on the disks of a "
-           "quorum. A node that does not set this option follows its group."},
+       .manual = "Makes commits [durable](../durability.md): nothing is delivered before it is on the disks "
+                 "of a quorum. A node that does not set this option follows its group."},
       {.key = "pc.weight",
        .type = option_type::integer,
        .fallback = "1",
        .allowed = "0 to 255",
        .change = change_kind::weight,
        .apply = size_at(0, 255, [](draft& v) { return &v.weight; }),
-       .meaning = "this member's share in every quorum; 0: an observer, without a vote",
-       .manual = "The [number of votes](../membership.md#weight) of this member. 0 makes it an observer."},
+       .manual = "This member's [votes](../membership.md#weight) in every quorum. 0 makes it an observer."},
       {.key = "pc.arbitrator",
        .type = option_type::boolean,
        .fallback = "no",
        .apply = boolean_at([](draft& v) { return &v.arbitrator; }),
-       .meaning = "this member has a vote and no database; in a durable group it stores messages",
        .manual = "Makes this member an [arbitrator](../membership.md#arbitrators), which votes but delivers "
                  "no messages. In a durable group it stores them in its history file."},
       {.key = "pc.wait_prim",
        .type = option_type::boolean,
        .fallback = "yes",
        .apply = boolean_at([](draft& v) { return &v.wait_prim; }),
-       .meaning = "joining blocks until this node is in a group with a quorum",
        .manual = "Makes `join` block until this node is in a group with a quorum."},
       {.key = "pc.wait_prim_timeout",
        .type = option_type::duration,
        .fallback = "PT30S",
        .allowed = "a duration of 1ms to 24h, such as PT30S",
        .apply = duration_at(1ms, 24h, [](draft& v) { return &v.wait_prim_timeout; }),
-       .meaning = "how long pc.wait_prim blocks at most",
-       .manual = "The longest time that `join` blocks."},
+       .manual = "The longest time that `join` blocks with `pc.wait_prim`."},
       {.key = "pc.ignore_sb",
        .type = option_type::boolean,
        .fallback = "no",
        .change = change_kind::node,
        .apply = set_ignore_sb,
-       .meaning = "at a MariaDB server: half of a cluster goes on, and commits can be lost",
-       .manual =
-           "Lets exactly half of a MariaDB cluster continue, which "
-           "[can lose commits](../crashes.md#two-servers-with-pcignore_sb). It implies `pc.durable=no`, and "
-           "has no effect in other programs."},
+       .manual = "Lets exactly half of a MariaDB cluster continue, which [can lose "
+                 "commits](../crashes.md#two-servers-with-pcignore_sb). It implies `pc.durable=no`, and has "
+                 "no effect in other programs."},
       {.key = "evs.auto_evict",
        .type = option_type::integer,
        .fallback = "0",
        .allowed = "0 to 1000",
        .change = change_kind::node,
        .apply = size_at(0, 1000, [](draft& v) { return &v.losses_max; }),
-       .meaning = "evicts a member that was lost this many times within an hour; 0: never",
        .manual = "Evicts a member that the group has lost this many times within an hour. 0 means never."},
   };
   return {"Membership and quorum", std::move(all)};

@@ -27,16 +27,12 @@ section service_options() {
       {.key = "service.on_difference",
        .allowed = "report, stop or ignore",
        .apply = check_on_difference,
-       .meaning = "what a member of a service does if it differs from others. Default: stop",
-       .manual =
-           "What this member does when [members differ](../services.md#members-that-differ). The default "
-           "is `stop`: it refuses calls while it differs from most others. With `report` it only reports "
-           "that, and with `ignore` it does not compare."},
+       .manual = "What this member does when [members differ](../services.md#members-that-differ). The "
+                 "default is `stop`: it refuses calls while it differs from most others. With `report` it "
+                 "only reports that, and with `ignore` it does not compare."},
       {.key = "service.encrypt_snapshots",
        .allowed = yes_or_no,
        .apply = check_yes_or_no,
-       .meaning =
-           "encrypts a service's snapshots and backups with the history's key. Default: if there is one",
        .manual = "Whether [snapshots and backups](../services.md#backups) are encrypted with the key in "
                  "`gcache.encryption_key_file`. The default is `yes` if the history file is encrypted."},
   };

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/markup.hpp"
 #include "api/options/values.hpp"
 
 namespace hauberk::options {
@@ -53,7 +54,7 @@ enum class change_kind {
 /// Where a change counts, and from when: for people.
 [[nodiscard]] std::string_view scope_of(change_kind what);
 
-constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
+inline constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
 
 /// What most options of that type allow.
 constexpr std::string_view usual_values(option_type type) {
@@ -68,8 +69,8 @@ struct row {
   std::string_view allowed = usual_values(type);  ///< completes "allowed: ..."
   change_kind change = change_kind::refused;
   setter apply;
-  std::string_view meaning;  ///< a few words for `hauberk options`
-  std::string_view manual;   ///< complete sentences for docs/reference/options.md, in Markdown
+  std::string_view manual;  ///< complete sentences for docs/reference/options.md, in Markdown
+  std::string meaning = without_markup(manual);  ///< the same for `hauberk options`; no row sets it
 };
 
 struct section {

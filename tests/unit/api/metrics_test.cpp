@@ -152,6 +152,7 @@ TEST(MetricTable, EachRowIsInThePrometheusTextAndCanBeReadByName) {
         expect_equal(name);
       }
     }
+  EXPECT_THAT(page, HasSubstr("# HELP hauberk_segment This node's segment (gmcast.segment).\n"));
   EXPECT_EQ(metric_named("hauberk_throttled_seconds_total", node).value(), 1.5);
   EXPECT_EQ(metric_named("hauberk_history_file_seconds", node).value(), 60);
   EXPECT_EQ(metric_named("hauberk_links_refused_total", node).value(), node.links_refused);

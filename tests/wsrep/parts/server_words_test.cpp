@@ -23,7 +23,7 @@ struct source_string {
 /// Whether `code` ends with a field of an option's row that only `hauberk options` or the manual shows.
 bool ends_with_description_field(std::string_view code) {
   code = code.substr(0, code.find_last_not_of(" \n") + 1);
-  return code.ends_with(" .meaning =") || code.ends_with(" .manual =");
+  return code.ends_with(" .manual =");
 }
 
 /// The string literals of `code`, but for descriptions; those that follow one another are one.
