@@ -22,7 +22,7 @@ int hauberk_broadcast_async(hauberk_group* group, const void* payload, size_t si
 
 int hauberk_fence_async(hauberk_group* group, void (*then)(void*, uint64_t, const hauberk_error*),
                         void* context, hauberk_error* error) {
-  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+  return on_group(group, error, [&](stay& here) {
     expect_function(then, "then");
     here->fence([host = here.host(), then, context](const hauberk::result<hauberk::position_t>& end) {
       hauberk_error why{};
@@ -30,27 +30,25 @@ int hauberk_fence_async(hauberk_group* group, void (*then)(void*, uint64_t, cons
       report(&why, end, &position);
       host->run([&] { then(context, position, &why); });
     });
-    return {};
   });
 }
 
 int hauberk_leave_async(hauberk_group* group, int64_t timeout, void (*then)(void*, const hauberk_error*),
                         void* context, hauberk_error* error) {
-  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+  return on_group(group, error, [&](stay& here) {
     expect_function(then, "then");
     here->leave(patience(timeout), [host = here.host(), then, context](const hauberk::result<void>& end) {
       hauberk_error why{};
       report(&why, end);
       host->run([&] { then(context, &why); });
     });
-    return {};
   });
 }
 
 int hauberk_open_stream_async(hauberk_group* group, const char* member, const char* purpose, int64_t timeout,
                               void (*then)(void*, hauberk_stream*, const hauberk_error*), void* context,
                               hauberk_error* error) {
-  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+  return on_group(group, error, [&](stay& here) {
     expect_function(then, "then");
     const auto tell = [host = here.host(), then, context](hauberk::result<hauberk::stream> made) {
       hauberk_error why{};
@@ -59,7 +57,6 @@ int hauberk_open_stream_async(hauberk_group* group, const char* member, const ch
       host->run([&] { then(context, handle, &why); });
     };
     here->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout), tell);
-    return {};
   });
 }
 

@@ -29,27 +29,6 @@ struct misuse {
 /// Writes both, as much of `words` as there is room for, and returns `code`.
 int report(hauberk_error* into, int code, std::string_view words) noexcept;
 
-/// Runs `call`, which answers with a code that it has reported. One that returns nothing has succeeded.
-template <typename Call>
-int guarded(hauberk_error* into, Call call) noexcept {
-  try {
-    if constexpr (std::is_void_v<decltype(call())>) {
-      call();
-      return report(into, HAUBERK_OK, {});
-    } else {
-      return call();
-    }
-  } catch (const misuse& mistake) {
-    return report(into, mistake.code, mistake.words);
-  } catch (const std::bad_alloc&) {
-    return report(into, HAUBERK_INTERNAL, "out of memory");
-  } catch (const std::exception& what) {
-    return report(into, HAUBERK_INTERNAL, what.what());
-  } catch (...) {
-    return report(into, HAUBERK_INTERNAL, "an exception without words");
-  }
-}
-
 inline int report(hauberk_error* into, const error& why) noexcept {
   return report(into, code_of(why.code), why.text);
 }
@@ -62,6 +41,29 @@ int report(hauberk_error* into, const result<Value>& end, Place* to) noexcept {
   if (!end) return report(into, end.error());
   if (to != nullptr) *to = *end;
   return report(into, HAUBERK_OK, {});
+}
+
+/// Runs `call`, and reports its end. It returns a `result<void>`, or nothing, or a code that it has reported.
+template <typename Call>
+int guarded(hauberk_error* into, Call call) noexcept {
+  try {
+    if constexpr (std::is_void_v<decltype(call())>) {
+      call();
+      return report(into, HAUBERK_OK, {});
+    } else if constexpr (std::is_same_v<decltype(call()), result<void>>) {
+      return report(into, call());
+    } else {
+      return call();
+    }
+  } catch (const misuse& mistake) {
+    return report(into, mistake.code, mistake.words);
+  } catch (const std::bad_alloc&) {
+    return report(into, HAUBERK_INTERNAL, "out of memory");
+  } catch (const std::exception& what) {
+    return report(into, HAUBERK_INTERNAL, what.what());
+  } catch (...) {
+    return report(into, HAUBERK_INTERNAL, "an exception without words");
+  }
 }
 
 /// The value; an error is thrown to the barrier.

@@ -82,7 +82,7 @@ int hauberk_prepare(const char* options, const hauberk_host* host, void (*work)(
     const hauberk::config parsed = config_of(options);
     const auto functions = std::make_shared<hooks>(complete(host));
     ledger::here().remember(functions);
-    return report(error, hauberk::group::prepare(parsed, hooks::as_host(functions), [&] { work(context); }));
+    return hauberk::group::prepare(parsed, hooks::as_host(functions), [&] { work(context); });
   });
 }
 
@@ -93,9 +93,8 @@ int hauberk_interrupt(const void* context) {
 }
 
 int hauberk_noted_generation(const char* state_file, uint64_t* generation, hauberk_error* error) {
-  return guarded(error, [&] {
-    uint64_t& to = place(generation, "generation");
-    to = hauberk::noted_generation(std::string(text(state_file, "state_file"))).value_or(0);
+  return give(generation, "generation", error, [&] {
+    return hauberk::noted_generation(std::string(text(state_file, "state_file"))).value_or(0);
   });
 }
 
@@ -205,11 +204,8 @@ int hauberk_wait_primary(hauberk_group* group, int64_t timeout, hauberk_error* e
 }
 
 int hauberk_fence(hauberk_group* group, int64_t timeout, uint64_t* position, hauberk_error* error) {
-  return guarded(error, [&] {
-    place(position, "position");
-    const auto here = ledger::here().find(group);
-    return report(error, (*here)->fence(patience(timeout)), position);
-  });
+  return give(position, "position", error,
+              [&] { return must((*ledger::here().find(group))->fence(patience(timeout))); });
 }
 
 int hauberk_receive(hauberk_group* group, int64_t timeout, const hauberk_event** event,
@@ -231,49 +227,41 @@ int hauberk_receive(hauberk_group* group, int64_t timeout, const hauberk_event**
 }
 
 int hauberk_hold(hauberk_group* group, const void** held, hauberk_error* error) {
-  return guarded(error, [&] {
-    const void*& to = place(held, "held");
+  return give(held, "held", error, [&] {
     const auto here = ledger::here().find(group);
     const auto alone = receive_alone(*here);
     const std::shared_ptr<const void> owner = (*here)->hold();
     if (!owner) throw misuse{"the last event from hauberk_receive was no message"};
-    to = ledger::here().lend(owner.get(), owner);
+    return ledger::here().lend(owner.get(), owner);
   });
 }
 
 int hauberk_get_applied(hauberk_group* group, hauberk_position* applied, hauberk_error* error) {
-  return guarded(error, [&] {
-    hauberk_position& to = place(applied, "applied");
+  return give(applied, "applied", error, [&] {
     const auto here = ledger::here().find(group);
     const hauberk::recovered_position at = (*here)->applied();
-    to = {here->name_of(at.history), at.position};
+    return hauberk_position{here->name_of(at.history), at.position};
   });
 }
 
 int hauberk_call_when_receivable(hauberk_group* group, void (*then)(void*), void* context,
                                  hauberk_error* error) {
-  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
+  return on_group(group, error, [&](stay& here) {
     auto word = word_to(here, then, context);
     const auto alone = receive_alone(here);
     here->call_when_receivable(std::move(word));
-    return {};
   });
 }
 
 int hauberk_call_when_writable(hauberk_group* group, size_t size, void (*then)(void*), void* context,
                                hauberk_error* error) {
-  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
-    here->call_when_writable(size, word_to(here, then, context));
-    return {};
-  });
+  return on_group(group, error,
+                  [&](stay& here) { here->call_when_writable(size, word_to(here, then, context)); });
 }
 
 int hauberk_call_when_primary(hauberk_group* group, void (*then)(void*), void* context,
                               hauberk_error* error) {
-  return on_group(group, error, [&](stay& here) -> hauberk::result<void> {
-    here->call_when_primary(word_to(here, then, context));
-    return {};
-  });
+  return on_group(group, error, [&](stay& here) { here->call_when_primary(word_to(here, then, context)); });
 }
 
 int hauberk_force_primary(hauberk_group* group, int64_t timeout, hauberk_error* error) {
@@ -342,24 +330,21 @@ int hauberk_change_policy(hauberk_group* group, const char* options, int is_tria
     const auto here = ledger::here().find(group);
     const std::string end =
         must((*here)->change_policy(text(options, "options"), is_trial != 0, patience(timeout)));
-    if (answer != nullptr) lend(*answer, end);
+    if (answer != nullptr) *answer = lend(end);
   });
 }
 
 int hauberk_get_view(hauberk_group* group, const hauberk_view** view, hauberk_error* error) {
-  return guarded(error, [&] {
-    const hauberk_view*& to = place(view, "view");
+  return give(view, "view", error, [&] {
     auto now = (*ledger::here().find(group))->current_view();
     if (!now) throw misuse{"no view was received yet", HAUBERK_NOT_PRIMARY};
-    lend<told_view>(to, std::move(*now));
+    return lend<told_view>(std::move(*now));
   });
 }
 
 int hauberk_get_links(hauberk_group* group, const hauberk_links** links, hauberk_error* error) {
-  return guarded(error, [&] {
-    const hauberk_links*& to = place(links, "links");
-    lend<told_links>(to, (*ledger::here().find(group))->links());
-  });
+  return give(links, "links", error,
+              [&] { return lend<told_links>((*ledger::here().find(group))->links()); });
 }
 
 // The struct has whatever size the caller was built with.
@@ -380,10 +365,8 @@ int hauberk_get_metrics(hauberk_group* group, hauberk_metrics* metrics, hauberk_
 }
 
 int hauberk_get_metric(hauberk_group* group, const char* name, double* value, hauberk_error* error) {
-  return guarded(error, [&] {
-    double& to = place(value, "value");
-    return report(error, (*ledger::here().find(group))->metric(text(name, "name")), &to);
-  });
+  return give(value, "value", error,
+              [&] { return must((*ledger::here().find(group))->metric(text(name, "name"))); });
 }
 
 int hauberk_get_prometheus(hauberk_group* group, const char** text, hauberk_error* error) {
@@ -391,10 +374,7 @@ int hauberk_get_prometheus(hauberk_group* group, const char** text, hauberk_erro
 }
 
 int hauberk_get_port(hauberk_group* group, uint16_t* port, hauberk_error* error) {
-  return guarded(error, [&] {
-    uint16_t& to = place(port, "port");
-    to = (*ledger::here().find(group))->port();
-  });
+  return give(port, "port", error, [&] { return (*ledger::here().find(group))->port(); });
 }
 
 int hauberk_free(const void* what) {

@@ -37,7 +37,7 @@ void expect_function(Function* given, const char* name) {
 /// `ask(group)` for a call that only succeeds or fails.
 template <typename Ask>
 int on_group(const hauberk_group* group, hauberk_error* error, Ask ask) noexcept {
-  return guarded(error, [&] { return report(error, ask(*ledger::here().find(group))); });
+  return guarded(error, [&] { return ask(*ledger::here().find(group)); });
 }
 
 /// The same for one that also gives a number at `to`, if the caller wants it. That is 0 after an error.
@@ -47,24 +47,30 @@ int on_group(const hauberk_group* group, std::uint64_t* to, hauberk_error* error
   return guarded(error, [&] { return report(error, ask(*ledger::here().find(group)), to); });
 }
 
-/// A result that the caller has to free.
-template <typename Told, typename Face, typename From>
-void lend(const Face*& to, From from) {
-  const auto made = std::make_shared<const Told>(std::move(from));
-  to = ledger::here().lend(made->face(), made);
-}
-inline void lend(const char*& to, std::string words) {
-  const auto made = std::make_shared<const std::string>(std::move(words));
-  to = ledger::here().lend(made->c_str(), made);
+/// For a call that has to give `ask()` to the caller, at its argument `name`. That is 0 after an error.
+template <typename Place, typename Ask>
+int give(Place* to, const char* name, hauberk_error* error, Ask ask) noexcept {
+  return guarded(error, [&] {
+    Place& cleared = place(to, name);
+    cleared = ask();
+  });
 }
 
-/// For a call that gives the text `ask()` to the caller, at its argument `name`.
+/// A result that the caller has to free.
+template <typename Told, typename From>
+auto lend(From from) {
+  const auto made = std::make_shared<const Told>(std::move(from));
+  return ledger::here().lend(made->face(), made);
+}
+inline const char* lend(std::string words) {
+  const auto made = std::make_shared<const std::string>(std::move(words));
+  return ledger::here().lend(made->c_str(), made);
+}
+
+/// `give` for a text.
 template <typename Ask>
 int lend_text(const char** to, const char* name, hauberk_error* error, Ask ask) noexcept {
-  return guarded(error, [&] {
-    const char*& text_here = place(to, name);
-    lend(text_here, ask());
-  });
+  return give(to, name, error, [&] { return lend(ask()); });
 }
 
 }  // namespace hauberk::capi

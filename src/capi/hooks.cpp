@@ -288,13 +288,12 @@ int hauberk_read_history(hauberk_history* history, uint64_t first, void (*take)(
       throw capi::misuse{"this is no history: pass what `replay` was given, during that call"};
     if (take == nullptr) throw capi::misuse{"take is NULL: a function is expected"};
     capi::told_event told;
-    return capi::report(error, (*capi::replayed_here)(first, [&](const hauberk::event& one) {
-                          const auto* const got = std::get_if<hauberk::message>(&one);
-                          const hauberk_event* const face =
-                              told.tell(got != nullptr ? hauberk::event(*got)
-                                                       : hauberk::event(std::get<hauberk::filler>(one)));
-                          const capi::within_function here_now;
-                          take(context, face);
-                        }));
+    return (*capi::replayed_here)(first, [&](const hauberk::event& one) {
+      const auto* const got = std::get_if<hauberk::message>(&one);
+      const hauberk_event* const face =
+          told.tell(got != nullptr ? hauberk::event(*got) : hauberk::event(std::get<hauberk::filler>(one)));
+      const capi::within_function here_now;
+      take(context, face);
+    });
   });
 }

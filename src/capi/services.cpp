@@ -44,7 +44,7 @@ namespace {
 
 template <typename Ask>
 int on_service(const hauberk_service* handle, hauberk_error* error, Ask ask) noexcept {
-  return guarded(error, [&] { return report(error, ask(*ledger::here().find(handle)->member)); });
+  return guarded(error, [&] { return ask(*ledger::here().find(handle)->member); });
 }
 
 // A service applies its history file itself, so the program would get those commands twice. It is no error,
@@ -64,8 +64,7 @@ void warn_of_replay(const host& to) {
 int open_service(decltype(&hauberk::service::start) start, const char* options,
                  const hauberk_state_machine* state, const hauberk_host* host, hauberk_service** service,
                  hauberk_error* error) {
-  return guarded(error, [&] {
-    hauberk_service*& to = place(service, "service");
+  return give(service, "service", error, [&] {
     hooks::refuse_call_from_within();
     const hauberk::config parsed = config_of(options);
     const auto held = std::make_shared<held_service>(state, host);
@@ -73,7 +72,7 @@ int open_service(decltype(&hauberk::service::start) start, const char* options,
     hauberk::host of_program = hooks::as_host(held->host);
     if (hooks::as_replay(held->host)) warn_of_replay(of_program);
     held->member = must(start(parsed, *held->state, std::move(of_program)));
-    to = ledger::here().open(held);
+    return ledger::here().open(held);
   });
 }
 
@@ -116,7 +115,7 @@ int hauberk_service_submit(hauberk_service* service, const hauberk_command_id* i
     auto end = id != nullptr ? here.submit({id->session, id->number}, what, patience(timeout))
                              : here.submit(what, patience(timeout));
     if (!end) return end.error();
-    if (result != nullptr) lend<told_bytes>(*result, std::move(*end));
+    if (result != nullptr) *result = lend<told_bytes>(std::move(*end));
     return {};
   });
 }
@@ -148,10 +147,8 @@ int hauberk_service_submit_async_within(hauberk_service* service, const hauberk_
 
 int hauberk_service_open_session(hauberk_service* service, int64_t timeout, uint64_t* session,
                                  hauberk_error* error) {
-  return guarded(error, [&] {
-    place(session, "session");
-    return report(error, ledger::here().find(service)->member->open_session(patience(timeout)), session);
-  });
+  return give(session, "session", error,
+              [&] { return must(ledger::here().find(service)->member->open_session(patience(timeout))); });
 }
 
 int hauberk_service_open_session_async(hauberk_service* service, int64_t timeout,
@@ -211,9 +208,8 @@ int64_t hauberk_service_get_time(void) { return hauberk::service::time().time_si
 int hauberk_service_back_up(hauberk_service* service, const char* path, int64_t timeout, uint64_t* position,
                             hauberk_error* error) {
   if (position != nullptr) *position = 0;
-  return guarded(error, [&] {
-    const auto here = ledger::here().find(service);
-    const auto at = must(here->member->back_up(std::string(text(path, "path")), patience(timeout)));
+  return on_service(service, error, [&](hauberk::service& here) {
+    const auto at = must(here.back_up(std::string(text(path, "path")), patience(timeout)));
     if (position != nullptr) *position = at.position;
   });
 }
@@ -254,11 +250,10 @@ int hauberk_service_close(hauberk_service* service) {
 }
 
 int hauberk_service_get_view(hauberk_service* service, const hauberk_view** view, hauberk_error* error) {
-  return guarded(error, [&] {
-    const hauberk_view*& to = place(view, "view");
+  return give(view, "view", error, [&] {
     auto now = ledger::here().find(service)->member->current_view();
     if (!now) throw misuse{"this member is in no group now", HAUBERK_NOT_PRIMARY};
-    lend<told_view>(to, std::move(*now));
+    return lend<told_view>(std::move(*now));
   });
 }
 

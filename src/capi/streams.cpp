@@ -11,10 +11,9 @@ using namespace hauberk::capi;  // the calls are its face
 
 int hauberk_open_stream(hauberk_group* group, const char* member, const char* purpose, int64_t timeout,
                         hauberk_stream** stream, hauberk_error* error) {
-  return guarded(error, [&] {
-    hauberk_stream*& to = place(stream, "stream");
+  return give(stream, "stream", error, [&] {
     const auto here = ledger::here().find(group);
-    to = ledger::here().open(
+    return ledger::here().open(
         must((*here)->open_stream(text(member, "member"), text(purpose, "purpose"), patience(timeout))));
   });
 }
@@ -33,13 +32,12 @@ int hauberk_stream_write(hauberk_stream* stream, const void* data, size_t size, 
                          hauberk_error* error) {
   return guarded(error, [&] {
     const auto here = ledger::here().find(stream);
-    return report(error, here->bytes.write(bytes_at<const std::byte>(data, size, "data"), patience(wait)));
+    return here->bytes.write(bytes_at<const std::byte>(data, size, "data"), patience(wait));
   });
 }
 
 int hauberk_stream_finish(hauberk_stream* stream, int64_t wait, hauberk_error* error) {
-  return guarded(error,
-                 [&] { return report(error, ledger::here().find(stream)->bytes.finish(patience(wait))); });
+  return guarded(error, [&] { return ledger::here().find(stream)->bytes.finish(patience(wait)); });
 }
 
 int hauberk_stream_get_peer(hauberk_stream* stream, const char** name, hauberk_error* error) {
