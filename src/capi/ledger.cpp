@@ -90,12 +90,10 @@ std::shared_ptr<held_stream> ledger::take(const hauberk_stream* handle) {
 }
 
 void ledger::refuse_unused(const hauberk_stream* handle) {
-  std::shared_ptr<held_stream> one;  // destroyed after the lock is free again
+  decltype(streams_)::node_type one;  // destroyed after the lock is free again
   const std::lock_guard hold(mutex_);
   const auto found = streams_.find(reinterpret_cast<std::uintptr_t>(handle));
-  if (found == streams_.end() || found->second->is_used) return;
-  one = std::move(found->second);
-  streams_.erase(found);
+  if (found != streams_.end() && !found->second->is_used) one = streams_.extract(found);
 }
 
 hauberk_service* ledger::open(std::shared_ptr<held_service> one) {
@@ -123,13 +121,10 @@ void ledger::close(const hauberk_service* handle) {
 }
 
 bool ledger::take_back(const void* face) {
-  std::shared_ptr<const void> owner;  // destroyed after the lock is free again
+  decltype(lent_)::node_type one;  // destroyed after the lock is free again
   const std::lock_guard hold(mutex_);
-  const auto found = lent_.find(face);
-  if (found == lent_.end()) return false;
-  owner = std::move(found->second);
-  lent_.erase(found);
-  return true;
+  one = lent_.extract(face);
+  return !one.empty();
 }
 
 void ledger::remember(const std::shared_ptr<hooks>& host) {

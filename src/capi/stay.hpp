@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <chrono>
 #include <future>
 #include <map>
 #include <memory>
@@ -30,11 +31,23 @@ class stay {
   told_event told;
 
   /// As C reads it, for as long as this lives.
-  const char* name_of(const uuid& history);
+  const char* name_of(const uuid& history) {
+    const std::lock_guard hold(naming_);
+    auto at = histories_.find(history);
+    if (at == histories_.end()) at = histories_.emplace(history, to_string(history)).first;
+    return at->second.c_str();
+  }
 
   [[nodiscard]] bool is_closing() const { return is_closing_; }
   /// Ends `one`, which no new call finds: calls that wait in it return. Ready when it is destroyed.
-  static std::future<void> close(std::shared_ptr<stay> one);
+  static std::future<void> close(std::shared_ptr<stay> one) {
+    auto gone = one->end_.told.get_future();
+    one->is_closing_ = true;
+    // Leaving without patience wakes all who wait for this group; with nobody there, its end is enough.
+    if (one.use_count() > 1) (void)one->seat_.leave(std::chrono::milliseconds(0));
+    one.reset();
+    return gone;
+  }
 
  private:
   struct end {
