@@ -7,12 +7,8 @@
 namespace hauberk {
 namespace {
 
+using namespace std::chrono_literals;
 using engine::snapshot;
-
-template <typename Unit>
-std::uint64_t whole(base::duration time) {
-  return static_cast<std::uint64_t>(time / Unit(1));
-}
 
 constexpr auto group_metrics = std::to_array<metric_row>({
     {.name = "hauberk_primary",
@@ -146,9 +142,7 @@ constexpr auto flow_metrics = std::to_array<metric_row>({
      .help = "How often broadcasts had to wait.",
      .member = {"throttled_times", &metrics::throttled_times, &hauberk_metrics::throttled_times}},
     {.name = "hauberk_throttled_seconds_total",
-     .source = [](const snapshot& from) -> std::uint64_t {
-       return whole<std::chrono::nanoseconds>(from.throttled_time);
-     },
+     .source = [](const snapshot& from) { return static_cast<std::uint64_t>(from.throttled_time / 1ns); },
      .unit = metric_unit::nanoseconds,
      .help = "How long broadcasts had to wait in total. The C++ value is in nanoseconds.",
      .member = {"throttled_ns", &metrics::throttled_ns, &hauberk_metrics::throttled_ns}},
@@ -173,9 +167,7 @@ constexpr auto history_metrics = std::to_array<metric_row>({
      .needs_history_file = true,
      .member = {"history_file_start", &metrics::history_file_start, &hauberk_metrics::history_file_start}},
     {.name = "hauberk_history_file_seconds",
-     .source = [](const snapshot& from) -> std::uint64_t {
-       return whole<std::chrono::seconds>(from.history_file_age);
-     },
+     .source = [](const snapshot& from) { return static_cast<std::uint64_t>(from.history_file_age / 1s); },
      .help = "How far back the history file reaches, counting only the time since this node started.",
      .needs_history_file = true,
      .member = {"history_file_seconds", &metrics::history_file_seconds,

@@ -107,8 +107,8 @@ class parser {
     if (row == nullptr) return pass_over(one);
     const auto nearest = to_.is_server ? options::nearest_allowed(key, one.value) : std::nullopt;
     const std::string& value = nearest ? *nearest : one.value;
-    if (row->key == "gmcast.peers" && value.find("://") != std::string::npos && is_cluster_url(value))
-      return assign_url(key, value);
+    const bool is_url = value.find("://") != std::string::npos && grammar::lower(value).starts_with("gcomm");
+    if (row->key == "gmcast.peers" && is_url) return assign_url(key, value);
     const verdict outcome = row->apply(to_, value);
     remarks_.forget(row->key);
     if (nearest) remarks_.set_note(row->key, options::replacement_note(key, one.value, value));
@@ -160,10 +160,6 @@ class parser {
       return bad("unknown option '" + key + "': did you mean '" + std::string(options::nearest(key)) + "'?");
     }
     return {};
-  }
-
-  static bool is_cluster_url(const std::string& value) {
-    return grammar::lower(value.substr(0, 5)) == "gcomm";
   }
 
   result<void> assign_url(const std::string& key, const std::string& value) {

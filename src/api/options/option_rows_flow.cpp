@@ -97,12 +97,8 @@ verdict set_checksum(draft& to, const std::string& text) {
 
 template <typename Where>
 setter kernel_buffer_at(Where where) {
-  return [=](draft& to, const std::string& text) {
-    const auto read =
-        grammar::lower(text) == "auto" ? std::optional<std::uint64_t>(0) : grammar::parse_size(text);
-    if (!read || *read > (1U << 30U)) return not_allowed();
-    *where(to) = static_cast<int>(*read);
-    return good();
+  return [set_size = size_at(0, 1U << 30U, where)](draft& to, const std::string& text) {
+    return set_size(to, grammar::lower(text) == "auto" ? "0" : text);
   };
 }
 

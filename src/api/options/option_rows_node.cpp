@@ -1,4 +1,4 @@
-// The table of options: identity, addresses, membership and quorum.
+// The table of options: identity, addresses, membership, quorum and services.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -133,6 +133,15 @@ verdict set_ignore_sb(draft& to, const std::string& text) {
   if (!read) return not_allowed();
   to.ignores_split_brain = *read && to.is_server;
   return *read && !to.is_server ? no_effect("no effect: half of a group never goes on by itself") : good();
+}
+
+verdict check_on_difference(draft& /*to*/, const std::string& text) {
+  const std::string small = grammar::lower(text);
+  return small.empty() || small == "report" || small == "stop" || small == "ignore" ? good() : not_allowed();
+}
+
+verdict check_yes_or_no(draft& /*to*/, const std::string& text) {
+  return text.empty() || grammar::parse_boolean(text) ? good() : not_allowed();
 }
 
 }  // namespace
@@ -320,6 +329,24 @@ section membership_options() {
        .manual = "Evicts a member that the group has lost this many times within an hour. 0 means never."},
   };
   return {"Membership and quorum", std::move(all)};
+}
+
+// Only a service reads these. Without a default they stay out of the lists of other programs.
+section service_options() {
+  std::vector<row> all = {
+      {.key = "service.on_difference",
+       .allowed = "report, stop or ignore",
+       .apply = check_on_difference,
+       .manual = "What this member does when [members differ](../services.md#members-that-differ). The "
+                 "default is `stop`: it refuses calls while it differs from most others. With `report` it "
+                 "only reports that, and with `ignore` it does not compare."},
+      {.key = "service.encrypt_snapshots",
+       .allowed = yes_or_no,
+       .apply = check_yes_or_no,
+       .manual = "Whether [snapshots and backups](../services.md#backups) are encrypted with the key in "
+                 "`gcache.encryption_key_file`. The default is `yes` if the history file is encrypted."},
+  };
+  return {"Services", std::move(all)};
 }
 
 }  // namespace hauberk::options

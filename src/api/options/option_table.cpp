@@ -28,23 +28,9 @@ constexpr std::array aliases = {
 }  // namespace
 
 std::string_view scope_of(change_kind what) {
-  switch (what) {
-    case change_kind::refused:
-      return "at the start";
-    case change_kind::group:
-    case change_kind::weight:
-      return "for the group";
-    case change_kind::file:
-      return "by a reload";
-    case change_kind::reload:
-    case change_kind::watch:
-    case change_kind::entry:
-    case change_kind::node:
-    case change_kind::isolation:
-    case change_kind::bootstrap:
-      return "at once";
-  }
-  return "at the start";
+  if (what == change_kind::refused) return "at the start";
+  if (what == change_kind::group || what == change_kind::weight) return "for the group";
+  return what == change_kind::file ? "by a reload" : "at once";
 }
 
 std::vector<section> sections() {
