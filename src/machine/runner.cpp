@@ -8,7 +8,6 @@
 #include <utility>
 #include <variant>
 
-#include "machine/moment.hpp"
 #include "machine/option_values.hpp"
 
 namespace hauberk::machine {
@@ -255,7 +254,9 @@ farewell runner::follow(group& in) {
       take(*next, in);
       next.reset();
     }
-    answer_all();
+    commands.advance(due_);
+    reply_to(due_);
+    waits.answer({});
     const clock::time_point now = clock::now();
     if (now >= tends_at) {
       tends_at = now + 40ms;
@@ -363,12 +364,6 @@ void runner::apply(const message& one) {
     throw std::runtime_error("`apply` has failed for the command at position " +
                              std::to_string(one.position) + ": " + exception_text());
   }
-}
-
-void runner::answer_all() {
-  commands.advance(due_);
-  reply_to(due_);
-  waits.answer({});
 }
 
 void runner::reply_to(std::vector<submissions::reply>& due) const {

@@ -11,6 +11,7 @@
 #include <optional>
 #include <shared_mutex>
 #include <stop_token>
+#include <utility>
 #include <vector>
 
 #include "hauberk/group.hpp"
@@ -18,6 +19,7 @@
 #include "machine/alarm_thread.hpp"
 #include "machine/async_reads.hpp"
 #include "machine/backups.hpp"
+#include "machine/bookkeeping.hpp"
 #include "machine/colleagues.hpp"
 #include "machine/reports.hpp"
 #include "machine/snapshots.hpp"
@@ -26,6 +28,22 @@
 #include "machine/waiters.hpp"
 
 namespace hauberk::machine {
+
+/// What `service::position` and `service::time` answer on a thread that is in `apply` or in a read.
+class moment {
+ public:
+  explicit moment(const bookkeeping& of) : outer_(std::exchange(innermost, &of)) {}
+  moment(const moment&) = delete;
+  moment& operator=(const moment&) = delete;
+  ~moment() { innermost = outer_; }
+
+  /// Null elsewhere.
+  [[nodiscard]] static const bookkeeping* current() { return innermost; }
+
+ private:
+  static inline thread_local const bookkeeping* innermost = nullptr;
+  const bookkeeping* const outer_;
+};
 
 class runner {
  public:
@@ -97,7 +115,6 @@ class runner {
   /// False if this member has not started by then.
   bool await_local_state(clock::time_point deadline);
   void apply(const message& one);
-  void answer_all();
   void reply_to(std::vector<submissions::reply>& due) const;
   /// See `waiters::judge`.
   std::optional<result<void>> answer_to_wait(service::until what);

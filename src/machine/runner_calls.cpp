@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "base/prometheus.hpp"
-#include "machine/moment.hpp"
 #include "machine/runner.hpp"
 
 namespace hauberk::machine {

@@ -12,7 +12,6 @@
 #include <utility>
 #include <vector>
 
-#include "machine/moment.hpp"
 #include "machine/option_values.hpp"
 #include "machine/runner.hpp"
 
