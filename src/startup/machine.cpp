@@ -46,12 +46,9 @@ probe probe_for(const facts& of, base::time_point now) {
   const recovered_position has = is_as_it_left ? of.before.left_at : of.on_file.value_or(of.position());
   // A node that takes over has no state file to compare.
   const bool goes_by_data = of.needs_copy && (overrides || of.last_foreign_message.has_value());
-  if (const auto callers = time_for_callers(of)) {
-    probe made(now + *callers, {}, of.process, of.before.known, has, goes_by_data);
-    made.await_callers();
-    return made;
-  }
-  return {now + patience, of.peers, of.process, of.before.known, has, goes_by_data};
+  const auto callers = time_for_callers(of);
+  const base::time_point until = now + callers.value_or(patience);
+  return {until, of.peers, of.process, of.before.known, has, goes_by_data, callers.has_value()};
 }
 
 }  // namespace

@@ -28,18 +28,18 @@ class probe {
 
   /// `known` is what this node's state file says, `recovered` what its application has. `goes_by_data`: a
   /// newer file alone is no reason to refuse, if the data beside it are known to be no newer.
+  /// `awaits_callers`: it has no address to ask, and takes all its time for those that may dial it.
   probe(base::time_point until, const std::vector<std::string>& addresses, const uuid& self = {},
-        const replica::record& known = {}, recovered_position recovered = {}, bool goes_by_data = false)
+        const replica::record& known = {}, recovered_position recovered = {}, bool goes_by_data = false,
+        bool awaits_callers = false)
       : until_(until),
         self_(self),
         known_(known),
         number_(known.is_empty() ? 0 : known.newest()->number),
         recovered_(recovered),
         goes_by_data_(goes_by_data),
+        awaits_callers_(awaits_callers),
         unknown_(addresses.begin(), addresses.end()) {}
-
-  /// It has no address to ask, and takes all its time for those that may dial it.
-  void await_callers() { awaits_callers_ = true; }
 
   void handle_dial(std::uint64_t token, const std::string& address) { dials_[token] = address; }
   /// It has failed, or has led to a process or to this node itself: what that is in, it says over the link.
@@ -139,7 +139,7 @@ class probe {
   std::uint64_t number_;
   recovered_position recovered_;
   bool goes_by_data_;
-  bool awaits_callers_ = false;
+  bool awaits_callers_;
   std::optional<reason> better_;
   std::set<std::string> unknown_;  // addresses
   std::map<std::uint64_t, std::string> dials_;
