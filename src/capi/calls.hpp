@@ -11,6 +11,7 @@
 
 #include "capi/barrier.hpp"
 #include "capi/ledger.hpp"
+#include "hauberk/service.hpp"
 
 namespace hauberk::capi {
 
@@ -27,6 +28,9 @@ inline std::chrono::milliseconds patience(std::int64_t timeout) {
 }
 
 inline config config_of(const char* options) { return must(config::parse(text(options, "options"))); }
+
+/// Copies `from`. Throws `misuse` if a function is missing.
+[[nodiscard]] std::unique_ptr<state_machine> state_of(const hauberk_state_machine* from);
 
 /// A function that the caller has to give.
 template <typename Function>

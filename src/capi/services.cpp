@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "capi/calls.hpp"
-#include "capi/state_in_c.hpp"
 #include "capi/told_view.hpp"
 #include "hauberk/service.h"
 #include "hauberk/service.hpp"

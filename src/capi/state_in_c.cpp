@@ -1,6 +1,6 @@
-#include "capi/state_in_c.hpp"
-
+// A state in C behind `state_machine`.
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <stdexcept>
@@ -11,6 +11,8 @@
 
 #include "capi/calls.hpp"
 #include "capi/told_view.hpp"
+#include "hauberk/service.h"
+#include "hauberk/service.hpp"
 
 struct hauberk_writer {
   std::string* result = nullptr;
