@@ -14,19 +14,12 @@
 #include <system_error>
 
 #include "net/standard_files.hpp"
-#include "tool/admin/option_list.hpp"
-#include "tool/admin/questions.hpp"
-#include "tool/arbitrator/arbitrator.hpp"
-#include "tool/bench/bench.hpp"
 #include "tool/build_name.hpp"
-#include "tool/doctor/doctor.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
-#include "tool/monitor/monitor.hpp"
-#include "tool/node/node.hpp"
+#include "tool/options.hpp"
 #include "tool/server_file.hpp"
-#include "tool/setup/setup.hpp"
-#include "tool/setup/to_galera.hpp"
 #include "tool/usage/certs_usage.hpp"
 #include "tool/usage/documents.hpp"
 #include "tool/usage/files_usage.hpp"
@@ -306,8 +299,7 @@ void describe(CLI::App& command, bench_request& bench) {
 }
 
 /// Without any options, a command is about the server or the arbitrator of this machine.
-template <typename Request>
-void default_to_local_node(Request& request) {
+void default_to_local_node(node_options& request) {
   if (!request.options.empty() || !request.config_file.empty()) return;
   const auto of_server = file_of_local_server();
   const auto file = of_server ? *of_server : file_of_service();
@@ -318,7 +310,7 @@ void default_to_local_node(Request& request) {
   request.config_file = *file;
 }
 
-void require_options(node_request& node) {
+void require_options(node_options& node) {
   if (node.options.empty() && node.config_file.empty()) throw CLI::RequiredError("--options or --config");
 }
 
@@ -329,12 +321,12 @@ struct commands {
   /// `complete` is called after parsing, and may throw a CLI::ParseError.
   template <typename Request>
   void add(const char* name, const char* summary, int (*run)(const Request&),
-           std::type_identity_t<void (*)(Request&)> complete = nullptr) {
+           std::type_identity_t<std::function<void(Request&)>> complete = {}) {
     const auto request = std::make_shared<Request>();
     CLI::App* const command = app.add_subcommand(name, summary);
     describe(*command, *request);
     command->callback([this, request, run, complete] {
-      if (complete != nullptr) complete(*request);
+      if (complete) complete(*request);
       chosen = [request, run] { return run(*request); };
     });
   }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <iterator>
 #include <utility>
 
@@ -59,6 +60,16 @@ result<config> read_options(const std::string& config_file, const std::vector<st
   auto read = options::read(all);
   if (!read) return with_cause(read.error(), all, config_file);
   return read;
+}
+
+result<std::string> file_of_service() {
+  const std::string own = "/etc/hauberk/arbitrator.cnf", of_garbd = "/etc/default/garb";
+  std::error_code unknown;
+  if (std::filesystem::exists(own, unknown) || unknown) return own;
+  if (garb_text_of(of_garbd)) return of_garbd;
+  return error(errc::bad_option,
+               "there is no " + own + ", and no settings in " + of_garbd +
+                   ": hauberk setup --arbitrator makes the file, or name one with --config");
 }
 
 exit_code exit_code_of_service(const error& why, const config& options) {

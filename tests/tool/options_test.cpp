@@ -5,13 +5,21 @@
 #include <sstream>
 
 #include "api/options/option_table.hpp"
-#include "tool/admin/option_list.hpp"
+#include "tool/commands.hpp"
 #include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
 
 using testing::HasSubstr;
+
+std::string list_options(const options_request& what) {
+  testing::internal::CaptureStdout();
+  const int code = run_options(what);
+  std::string text = testing::internal::GetCapturedStdout();
+  EXPECT_EQ(code, 0);
+  return text;
+}
 
 TEST(OptionList, HasEveryOptionWithAMeaning) {
   std::istringstream lines(list_options({{}, true}));

@@ -1,8 +1,7 @@
 // `hauberk to-galera`. tests/mariadb/machines/way_back.py gives its output to Galera itself.
-#include "tool/setup/to_galera.hpp"
-
 #include <gmock/gmock.h>
 
+#include "tool/commands.hpp"
 #include "tool/files_test.hpp"
 #include "tool/setup/servers.hpp"
 
@@ -17,8 +16,14 @@ class ToGalera : public test::files_test {
  protected:
   /// The output, or why there is none.
   std::string of(const std::string& file, const std::string& address = "192.0.2.1") {
-    const auto text = config_for_galera({write("my.cnf", file), address, "/opt/libgalera_smm.so"});
-    return text ? *text : "error: " + text.error().text;
+    const to_galera_request what{write("my.cnf", file), address, "/opt/libgalera_smm.so"};
+    testing::internal::CaptureStdout();
+    testing::internal::CaptureStderr();
+    const int code = run_to_galera(what);
+    const std::string why = testing::internal::GetCapturedStderr();
+    const std::string text = testing::internal::GetCapturedStdout();
+    const std::string lead = "hauberk: to-galera: ";
+    return code == 0 ? text : "error: " + why.substr(lead.size(), why.size() - lead.size() - 1);
   }
   static std::string with(const std::string& options, const std::string& more = "") {
     return "[galera]\nwsrep_provider=/opt/libhauberk_wsrep.so\nwsrep_cluster_address=gcomm://127.0.0.1\n"

@@ -1,5 +1,4 @@
-#include "tool/admin/backup.hpp"
-
+// `hauberk backup`: has a running service write a backup, or checks one.
 #include <fcntl.h>
 #include <sys/file.h>
 #include <unistd.h>
@@ -16,6 +15,7 @@
 #include "link/greeting.hpp"
 #include "machine/backup_files.hpp"
 #include "machine/bookkeeping.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/options.hpp"

@@ -1,3 +1,4 @@
+// `hauberk log FILE`: what a node's history file has.
 #include "tool/admin/history.hpp"
 
 #include <sys/stat.h>
@@ -17,6 +18,7 @@
 #include "tls/files/key_file.hpp"
 #include "tool/admin/binlog_writer.hpp"
 #include "tool/admin/endings.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/json_line.hpp"
 #include "tool/log.hpp"

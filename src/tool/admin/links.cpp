@@ -4,8 +4,8 @@
 
 #include "link/greeting.hpp"
 #include "tool/admin/link_table.hpp"
-#include "tool/admin/questions.hpp"
 #include "tool/client/request.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
@@ -13,7 +13,7 @@ namespace hauberk::tool {
 
 int run_links(const links_request& what) {
   logger log("info");
-  const auto with = asking_with(what.config_file, what.options, what.peer);
+  const auto with = asking_with(what);
   if (!with) return log.said(with.error());
   const auto said = ask_for_links(*with, std::chrono::seconds(10));
   if (!said) return log.said(said.error());

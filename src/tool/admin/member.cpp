@@ -3,8 +3,8 @@
 #include <iostream>
 
 #include "link/greeting.hpp"
-#include "tool/admin/questions.hpp"
 #include "tool/client/request.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
@@ -28,7 +28,7 @@ std::string success_of(const member_request& what) {
 
 int run_member(const member_request& what) {
   logger log("info");
-  const auto with = asking_with(what.config_file, what.options, what.peer);
+  const auto with = asking_with(what);
   if (!with) return log.said(with.error());
   mesh::visitor_request wish;
   const bool has_value = what.action == "evict" || what.action == "weight";

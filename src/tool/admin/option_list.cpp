@@ -1,5 +1,4 @@
-#include "tool/admin/option_list.hpp"
-
+// `hauberk options`: what can be set, out of the table that the options are read by.
 #include <algorithm>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -7,6 +6,7 @@
 #include "api/options/option_change.hpp"
 #include "api/options/option_table.hpp"
 #include "base/format.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 
@@ -33,19 +33,14 @@ std::string line_of(const options::row& one, const options_request& what) {
 
 }  // namespace
 
-std::string list_options(const options_request& what) {
-  std::string text = what.json ? "" : fmt::format(option_row, "KEY", "DEFAULT", "CHANGES", "MEANING");
-  for (const options::row& one : options::rows()) {
-    const auto is_it = [&](const std::string& key) { return options::find(key) == &one; };
-    if (what.keys.empty() || std::ranges::any_of(what.keys, is_it)) text += line_of(one, what);
-  }
-  return text;
-}
-
 int run_options(const options_request& what) {
   for (const std::string& key : what.keys)
     if (const auto row = options::known(key); !row) return logger("info").said(bad_usage, row.error().text);
-  std::cout << list_options(what);
+  if (!what.json) std::cout << fmt::format(option_row, "KEY", "DEFAULT", "CHANGES", "MEANING");
+  for (const options::row& one : options::rows()) {
+    const auto is_it = [&](const std::string& key) { return options::find(key) == &one; };
+    if (what.keys.empty() || std::ranges::any_of(what.keys, is_it)) std::cout << line_of(one, what);
+  }
   return done;
 }
 

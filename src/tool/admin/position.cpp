@@ -1,5 +1,5 @@
-#include "tool/admin/position.hpp"
-
+// `hauberk position`: how far the data of a stopped node go, its history file included.
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
@@ -16,6 +16,7 @@
 #include "startup/rules.hpp"
 #include "tool/admin/history.hpp"
 #include "tool/admin/server_folder.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/options.hpp"

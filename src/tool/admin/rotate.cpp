@@ -6,8 +6,8 @@
 
 #include "base/options.hpp"
 #include "link/greeting.hpp"
-#include "tool/admin/questions.hpp"
 #include "tool/client/request.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/json_line.hpp"
 #include "tool/log.hpp"

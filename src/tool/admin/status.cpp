@@ -9,9 +9,9 @@
 #include <mutex>
 
 #include "link/greeting.hpp"
-#include "tool/admin/questions.hpp"
 #include "tool/admin/status_table.hpp"
 #include "tool/client/request.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/model/one_look.hpp"

@@ -1,5 +1,4 @@
-#include "tool/arbitrator/arbitrator.hpp"
-
+// `hauberk arbitrator`: a member with a vote and no database, as a service.
 #include <algorithm>
 #include <atomic>
 #include <csignal>
@@ -10,8 +9,8 @@
 #include "hauberk/group.hpp"
 #include "tool/admin/server_message.hpp"
 #include "tool/arbitrator/service_status.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
-#include "tool/garb_file.hpp"
 #include "tool/log.hpp"
 #include "tool/node/reloader.hpp"
 #include "tool/node/signals.hpp"
@@ -91,16 +90,6 @@ int arbitrate(group& seat, const std::string& name, key_check& key, reloader& fi
 }
 
 }  // namespace
-
-result<std::string> file_of_service() {
-  const std::string own = "/etc/hauberk/arbitrator.cnf", of_garbd = "/etc/default/garb";
-  std::error_code unknown;
-  if (std::filesystem::exists(own, unknown) || unknown) return own;
-  if (garb_text_of(of_garbd)) return of_garbd;
-  return error(errc::bad_option,
-               "there is no " + own + ", and no settings in " + of_garbd +
-                   ": hauberk setup --arbitrator makes the file, or name one with --config");
-}
 
 int run_arbitrator(const arbitrator_request& what) {
   const logger log(what.log_level, what.log_json);

@@ -1,5 +1,4 @@
-#include "tool/bench/bench.hpp"
-
+// `hauberk bench`: measures ciphers and compression on one link of this machine, and says which to choose.
 #include <unistd.h>
 
 #include <algorithm>
@@ -21,6 +20,7 @@
 #include "bench/payload.hpp"
 #include "bench/usage.hpp"
 #include "tool/bench/comparison.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 

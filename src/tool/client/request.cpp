@@ -56,11 +56,10 @@ result<asking> asking_with(const config& options, const std::string& peer) {
   return made;
 }
 
-result<asking> asking_with(const std::string& config_file, const std::vector<std::string>& options,
-                           const std::string& peer) {
-  const auto node = read_options(config_file, options);
+result<asking> asking_with(const question& what) {
+  const auto node = read_options(what.config_file, what.options);
   if (!node) return node.error();
-  return asking_with(*node, peer);
+  return asking_with(*node, what.peer);
 }
 
 mesh::visitor_request links_wish(std::string_view report) {

@@ -11,6 +11,7 @@
 #include "hauberk/config.hpp"
 #include "tool/client/caller.hpp"
 #include "tool/client/conversation.hpp"
+#include "tool/commands.hpp"
 #include "tool/doctor/visit.hpp"
 #include "wire/node_report.hpp"
 
@@ -27,9 +28,8 @@ struct asking {
 
 /// As the node of these options; `peer` empty: that node itself. Errors: bad_file, bad_certificate.
 [[nodiscard]] result<asking> asking_with(const config& options, const std::string& peer);
-/// The same with the options of a command line: `--config` and each `--options`.
-[[nodiscard]] result<asking> asking_with(const std::string& config_file,
-                                         const std::vector<std::string>& options, const std::string& peer);
+/// The same as a command line says it.
+[[nodiscard]] result<asking> asking_with(const question& what);
 
 /// Asks for the link matrix. `report`: what else, such as `wire::node_report_wanted`.
 [[nodiscard]] mesh::visitor_request links_wish(std::string_view report = {});

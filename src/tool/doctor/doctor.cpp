@@ -1,8 +1,8 @@
+// `hauberk doctor`: before joining, says of each check whether it is good, what was expected and got, and
+// what to change.
 // Gathers findings from the options, the node's material (inspection/examine), this machine's clock, the node
 // if it runs (in_force), and the peers named (visit), and the group (monitor/model). It prints the worst
 // first, and sums up.
-#include "tool/doctor/doctor.hpp"
-
 #include <sys/timex.h>
 #include <unistd.h>
 
@@ -21,8 +21,8 @@
 #include "inspection/examine.hpp"
 #include "tool/admin/absent_peers.hpp"
 #include "tool/admin/server_folder.hpp"
-#include "tool/arbitrator/arbitrator.hpp"
 #include "tool/client/request.hpp"
+#include "tool/commands.hpp"
 #include "tool/doctor/account.hpp"
 #include "tool/doctor/differences.hpp"
 #include "tool/doctor/distances.hpp"
@@ -45,6 +45,7 @@ using tls::finding;
 using tls::grade;
 
 constexpr std::array grades = {"good", "warning", "bad"};
+constexpr const char* arbitrator_account = "hauberk";  ///< the user of the package's service
 
 std::string with_full_stop(std::string text) {
   while (text.ends_with(' ')) text.pop_back();

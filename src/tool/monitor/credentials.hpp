@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "tool/client/request.hpp"
+#include "tool/commands.hpp"
 #include "tool/log.hpp"
 #include "tool/monitor/model/snapshot.hpp"
-#include "tool/monitor/monitor.hpp"
 
 namespace hauberk::tool::monitor {
 

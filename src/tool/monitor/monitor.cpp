@@ -1,5 +1,4 @@
-#include "tool/monitor/monitor.hpp"
-
+// `hauberk monitor`: asks all members of a group again and again, and serves a page, JSON and metrics.
 #include <cmath>
 #include <cstdlib>
 #include <mutex>
@@ -8,6 +7,7 @@
 
 #include "api/options/values.hpp"
 #include "base/options.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/http/server.hpp"
 #include "tool/log.hpp"

@@ -1,6 +1,5 @@
+// `hauberk node`: one member of a group as a process.
 // Threads: this one receives and prints; one reads input and broadcasts, then leaves; one takes signals.
-#include "tool/node/node.hpp"
-
 #include <fcntl.h>
 #include <signal.h>
 #include <unistd.h>
@@ -19,6 +18,7 @@
 #include "base/options.hpp"
 #include "hauberk/group.hpp"
 #include "inspection/digest.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/http/server.hpp"
 #include "tool/log.hpp"

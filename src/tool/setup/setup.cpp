@@ -1,7 +1,6 @@
+// `hauberk setup`: for a MariaDB cluster, a folder for each server with all that it needs.
 // The authority's folder is one of `hauberk certs`, and the only place where anything is made. The servers'
 // folders are copies, so the command can be repeated after a renewal, or with more servers.
-#include "tool/setup/setup.hpp"
-
 #include <algorithm>
 #include <ctime>
 #include <filesystem>
@@ -14,6 +13,7 @@
 #include "tls/files/file_text.hpp"
 #include "tls/files/pem_file.hpp"
 #include "tool/certs/ca_folder.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
 #include "tool/setup/servers.hpp"

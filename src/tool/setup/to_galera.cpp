@@ -1,5 +1,4 @@
-#include "tool/setup/to_galera.hpp"
-
+// `hauberk to-galera`: the configuration with which a member goes back to Galera.
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -14,6 +13,7 @@
 #include "base/options.hpp"
 #include "mesh/address.hpp"
 #include "net/transport.hpp"
+#include "tool/commands.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/garb_file.hpp"
 #include "tool/log.hpp"
@@ -200,8 +200,7 @@ result<std::string> for_arbitrator(const std::string& path, const config& read) 
       node.group, line);
 }
 
-}  // namespace
-
+/// For a server, a file that overrides its configuration. For an arbitrator, the settings of garbd.
 result<std::string> config_for_galera(const to_galera_request& what) {
   const std::string& path = what.config_file;
   const assignments lines = all_server_lines(path);
@@ -219,6 +218,8 @@ result<std::string> config_for_galera(const to_galera_request& what) {
                  path + " is not the configuration of a MariaDB server or of its arbitrator");
   return for_server(what, *read, variables_in(lines));
 }
+
+}  // namespace
 
 int run_to_galera(const to_galera_request& what) {
   const auto text = config_for_galera(what);

@@ -3,9 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "tool/admin/backup.hpp"
-#include "tool/admin/history.hpp"
-#include "tool/admin/position.hpp"
+#include "tool/commands.hpp"
 
 namespace hauberk::tool {
 
@@ -22,8 +20,7 @@ inline CLI::Option* add_list(CLI::App& command, const char* flag, std::vector<st
 }
 
 /// `--options` and `--config`. Returns the first.
-template <typename Request>
-CLI::Option* add_node_options(CLI::App& command, Request& request) {
+inline CLI::Option* add_node_options(CLI::App& command, node_options& request) {
   CLI::Option* const options = add_list(command, "--options", request.options, "TEXT",
                                         "the node's options, as 'key=value; key=value'");
   add_text(command, "--config", request.config_file, "FILE",

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "tool/commands.hpp"
 #include "tool/monitor/model/findings.hpp"
 #include "tool/monitor/model/group_model.hpp"
 #include "tool/monitor/model/poller.hpp"

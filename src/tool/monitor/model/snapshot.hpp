@@ -139,8 +139,6 @@ struct own_certificates {
   std::string problem;  ///< why changed files are not in use
 };
 
-inline constexpr int usual_warn_days = 30;  ///< before a certificate expires
-
 struct expectations {
   std::string group;
   bool is_mariadb = false;
