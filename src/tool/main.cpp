@@ -20,9 +20,7 @@
 #include "tool/log.hpp"
 #include "tool/options.hpp"
 #include "tool/server_file.hpp"
-#include "tool/usage/certs_usage.hpp"
-#include "tool/usage/documents.hpp"
-#include "tool/usage/files_usage.hpp"
+#include "tool/usage/usage.hpp"
 
 namespace {
 

@@ -14,7 +14,7 @@ foreach(file IN LISTS page_files)
   string(APPEND PAGE_FILES "{\"${path}\", \"${type_${extension}}\", R\"embedded(${content})embedded\"},\n")
 endforeach()
 file(CONFIGURE OUTPUT page_files.cpp @ONLY CONTENT [[
-#include "tool/monitor/web/page_files.hpp"
+#include "tool/monitor/web/documents.hpp"
 std::span<const hauberk::tool::monitor::page_file> hauberk::tool::monitor::page_files() {
   static const page_file files[] = {@PAGE_FILES@};
   return files;

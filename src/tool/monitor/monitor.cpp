@@ -15,9 +15,7 @@
 #include "tool/monitor/model/findings.hpp"
 #include "tool/monitor/model/group_model.hpp"
 #include "tool/monitor/model/poller.hpp"
-#include "tool/monitor/web/json_text.hpp"
-#include "tool/monitor/web/page_files.hpp"
-#include "tool/monitor/web/prometheus_text.hpp"
+#include "tool/monitor/web/documents.hpp"
 #include "tool/node/signals.hpp"
 #include "tool/options.hpp"
 

@@ -1,9 +1,8 @@
-#include "tool/usage/certs_usage.hpp"
-
+// The command line of `hauberk certs` and its subcommands.
 #include "authority/ledger.hpp"
 #include "tool/exit_codes.hpp"
 #include "tool/log.hpp"
-#include "tool/usage/files_usage.hpp"
+#include "tool/usage/usage.hpp"
 
 namespace hauberk::tool {
 

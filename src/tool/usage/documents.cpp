@@ -1,8 +1,8 @@
-#include "tool/usage/documents.hpp"
-
+// The manual page and the completion for bash. Both are made from the description of the command line.
 #include <vector>
 
 #include "base/format.hpp"
+#include "tool/usage/usage.hpp"
 
 namespace hauberk::tool {
 namespace {

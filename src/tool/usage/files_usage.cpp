@@ -1,4 +1,5 @@
-#include "tool/usage/files_usage.hpp"
+// The command lines of the commands that work on a node's files.
+#include "tool/usage/usage.hpp"
 
 namespace hauberk::tool {
 

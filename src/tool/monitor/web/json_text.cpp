@@ -1,11 +1,11 @@
-#include "tool/monitor/web/json_text.hpp"
-
+// A snapshot as JSON.
 #include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "tool/admin/troubles.hpp"
 #include "tool/monitor/model/findings.hpp"
 #include "tool/monitor/model/timeline.hpp"
+#include "tool/monitor/web/documents.hpp"
 
 namespace hauberk::tool::monitor {
 namespace {

@@ -1,9 +1,9 @@
-#include "tool/monitor/web/prometheus_text.hpp"
-
+// A snapshot as metrics.
 #include <functional>
 
 #include "base/prometheus.hpp"
 #include "hauberk/metrics.hpp"
+#include "tool/monitor/web/documents.hpp"
 
 namespace hauberk::tool::monitor {
 namespace {

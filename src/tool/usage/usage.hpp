@@ -1,8 +1,12 @@
-// The command lines of the commands that work on a node's files, and the flags that most commands share.
+// The description of the command line: the flags that most commands share, and what main.cpp leaves to this
+// folder.
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <string>
+#include <vector>
 
+#include "tool/certs/certs.hpp"
 #include "tool/commands.hpp"
 
 namespace hauberk::tool {
@@ -28,8 +32,23 @@ inline CLI::Option* add_node_options(CLI::App& command, node_options& request) {
   return options;
 }
 
+struct certs_command {
+  certs_request where;
+  renew_request renewal;
+  revoke_request revocation;
+  show_request shown;
+  std::string step;
+  CLI::App *renew = nullptr, *revoke = nullptr, *rotate = nullptr, *show = nullptr;
+};
+
 void describe(CLI::App& command, history_request& log);
 void describe(CLI::App& command, position_request& position);
 void describe(CLI::App& command, backup_request& backup);
+void describe(CLI::App& command, certs_command& certs);
+/// Returns the exit code.
+int run(const certs_command& certs);
+
+[[nodiscard]] std::string manual_page(const CLI::App& tool);
+[[nodiscard]] std::string bash_completion(const CLI::App& tool);
 
 }  // namespace hauberk::tool
