@@ -3,7 +3,7 @@
 
 #include "tool/admin/link_table.hpp"
 #include "tool/answers.hpp"
-#include "tool/doctor/distances.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {

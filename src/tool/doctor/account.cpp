@@ -1,5 +1,4 @@
-#include "tool/doctor/account.hpp"
-
+// Whether the account that runs a service can read the files that root has just read.
 #include <grp.h>
 #include <pwd.h>
 #include <sys/stat.h>
@@ -11,6 +10,7 @@
 #include <set>
 
 #include "base/format.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {

@@ -1,5 +1,5 @@
-#include "tool/doctor/differences.hpp"
-
+// Compares the definitions, accounts and rows of MariaDB servers. Each server's provider describes them over
+// the group's port (wsrep/node/comparisons.hpp), so no SQL account is needed.
 #include <algorithm>
 #include <map>
 #include <random>
@@ -8,6 +8,7 @@
 
 #include "base/format.hpp"
 #include "link/greeting.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {

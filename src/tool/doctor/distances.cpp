@@ -1,5 +1,4 @@
-#include "tool/doctor/distances.hpp"
-
+// Whether the weights and the timeouts of a running group fit its segments and its round trips.
 #include <algorithm>
 #include <map>
 
@@ -7,6 +6,7 @@
 #include "base/options.hpp"
 #include "link/greeting.hpp"
 #include "tool/admin/segments.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {

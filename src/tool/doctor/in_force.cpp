@@ -1,5 +1,5 @@
-#include "tool/doctor/in_force.hpp"
-
+// Compares the security settings of an option file, and the files that it names, with those of its running
+// node.
 #include <algorithm>
 #include <utility>
 
@@ -12,6 +12,7 @@
 #include "link/greeting.hpp"
 #include "tls/files/key_file.hpp"
 #include "tls/policy.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {

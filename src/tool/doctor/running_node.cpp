@@ -1,5 +1,5 @@
-#include "tool/doctor/running_node.hpp"
-
+// Asks the node of an option file, at this machine, what it goes by. The file may have been edited since that
+// node started, so the way that the file names is not the only one that is tried.
 #include <ctime>
 #include <utility>
 #include <vector>
@@ -9,6 +9,7 @@
 #include "engine/state_file/state_file.hpp"
 #include "link/greeting.hpp"
 #include "tool/client/request.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {

@@ -1,5 +1,4 @@
-#include "tool/doctor/server_settings.hpp"
-
+// What `hauberk doctor` says about the settings of a MariaDB server that are not the provider's.
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,6 +10,7 @@
 
 #include "base/format.hpp"
 #include "mesh/address.hpp"
+#include "tool/doctor/checks.hpp"
 #include "tool/server_file.hpp"
 #include "wsrep/server/configuration.hpp"
 

@@ -1,5 +1,4 @@
-#include "tool/doctor/tables.hpp"
-
+// The tables of a running server that do not replicate, or that replicate slowly.
 #include <unistd.h>
 
 #include <array>
@@ -11,6 +10,7 @@
 #include "base/format.hpp"
 #include "link/greeting.hpp"
 #include "tls/files/file_text.hpp"
+#include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {
 namespace {
