@@ -12,12 +12,12 @@ namespace hauberk::tool {
 inline constexpr int usual_warn_days = 30;  ///< before a certificate expires
 
 /// `--options` and `--config`.
-struct node_options {
+struct option_sources {
   std::vector<std::string> options;  ///< option texts; later ones win
   std::string config_file;           ///< read before them; empty = none
 };
 
-struct node_request : node_options {
+struct node_request : option_sources {
   std::string send_file;    ///< its lines instead of standard input; empty = none
   std::uint64_t count = 0;  ///< generated payloads instead, when not 0
   std::uint64_t size = 100;
@@ -28,13 +28,13 @@ struct node_request : node_options {
   bool json = false, stay = false, digest = false, bootstrap = false;
 };
 
-struct arbitrator_request : node_options {
+struct arbitrator_request : option_sources {
   std::string log_level = "info";
   bool log_json = false;
 };
 
 /// For the commands that ask a running member.
-struct question : node_options {
+struct question : option_sources {
   std::string peer;  ///< host:port of the member to ask; empty = the node that these options are of
 };
 
@@ -62,7 +62,7 @@ struct rotate_request : question {
   bool json = false;
 };
 
-struct monitor_request : node_options {
+struct monitor_request : option_sources {
   std::vector<std::string> peers;  ///< asked in place of the node of these options and its gmcast.peers
   std::string listen = "127.0.0.1:9568";
   std::size_t members = 0;  ///< how many the group should have; 0 = all that were seen
@@ -71,7 +71,7 @@ struct monitor_request : node_options {
   std::string tls_cert, tls_key, tls_ca, tls_crl;
 };
 
-struct doctor_request : node_options {
+struct doctor_request : option_sources {
   std::vector<std::string> peers;  ///< host or host:port of running nodes
   bool compares_rows = false;      ///< all rows, between MariaDB servers
   bool json = false;
@@ -83,12 +83,12 @@ struct history_request {
   bool messages = false, commands = false, binlog = false;  ///< instead of the summary
 };
 
-struct position_request : node_options {
+struct position_request : option_sources {
   std::string recovered;  ///< HISTORY:POSITION, as the application says it
   bool json = false;
 };
 
-struct backup_request : node_options {
+struct backup_request : option_sources {
   std::string file, key_file;
   bool only_checks = false, json = false;
 };

@@ -297,7 +297,7 @@ void describe(CLI::App& command, bench_request& bench) {
 }
 
 /// Without any options, a command is about the server or the arbitrator of this machine.
-void default_to_local_node(node_options& request) {
+void default_to_local_node(option_sources& request) {
   if (!request.options.empty() || !request.config_file.empty()) return;
   const auto of_server = file_of_local_server();
   const auto file = of_server ? *of_server : file_of_service();
@@ -308,7 +308,7 @@ void default_to_local_node(node_options& request) {
   request.config_file = *file;
 }
 
-void require_options(node_options& node) {
+void require_options(option_sources& node) {
   if (node.options.empty() && node.config_file.empty()) throw CLI::RequiredError("--options or --config");
 }
 
@@ -319,7 +319,7 @@ struct commands {
   /// `complete` is called after parsing, and may throw a CLI::ParseError.
   template <typename Request>
   void add(const char* name, const char* summary, int (*run)(const Request&),
-           std::type_identity_t<std::function<void(Request&)>> complete = {}) {
+           std::type_identity_t<std::function<void(Request&)>> complete = nullptr) {
     const auto request = std::make_shared<Request>();
     CLI::App* const command = app.add_subcommand(name, summary);
     describe(*command, *request);

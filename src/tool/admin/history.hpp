@@ -8,7 +8,7 @@
 
 namespace hauberk::tool {
 
-/// To read it. Errors: bad_file, refused.
+/// Errors: bad_file, refused.
 [[nodiscard]] result<std::unique_ptr<engine::history_disk>> open_unlocked(const std::string& file,
                                                                           const std::string& key_file);
 

@@ -24,7 +24,7 @@ inline CLI::Option* add_list(CLI::App& command, const char* flag, std::vector<st
 }
 
 /// `--options` and `--config`. Returns the first.
-inline CLI::Option* add_node_options(CLI::App& command, node_options& request) {
+inline CLI::Option* add_node_options(CLI::App& command, option_sources& request) {
   CLI::Option* const options = add_list(command, "--options", request.options, "TEXT",
                                         "the node's options, as 'key=value; key=value'");
   add_text(command, "--config", request.config_file, "FILE",
