@@ -41,17 +41,159 @@ class visiting {
     add({grade::bad, std::move(check), std::move(expected), got, std::move(change), lead + got});
   }
 
-  bool secure();
-  bool blame_path(const error& why);
-  void describe_peer();
-  void greet();
-  void judge(const wire::message& answer);
-  void judge_hello(const mesh::hello& theirs);
-  void judge_clock(std::int64_t ahead);
-  void judge_lists(const std::vector<base::list_id>& theirs);
-  void judge_name(const std::string& theirs, const uuid& process);
   [[nodiscard]] bool meets_itself(const tls::certificate& shown) const {
     return who_.may_meet_itself && who_.security && shown.fingerprint == who_.security->own().fingerprint;
+  }
+
+  // ---- TLS ----
+
+  bool secure() {
+    if (const auto done = with_.secure(); !done) {
+      if (blame_path(done.error())) return false;
+      is_speechless_ = true;
+      add_bad("handshake", "TLS as socket.ssl_* says, each side with a certificate that the other takes",
+              "the connection to this peer failed: ", link::printable(done.error().text),
+              "check the address, and the certificates and socket.ssl options of both nodes");
+      return false;
+    }
+    add(tls::good("handshake", who_.security ? with_.version() + ", " + with_.cipher()
+                                             : "none: plaintext (socket.ssl=no)"));
+    if (who_.security) describe_peer();
+    return true;
+  }
+
+  /// True when the peer is not to blame, but the way to it.
+  bool blame_path(const error& why) {
+    if (why.code != errc::timed_out) return false;
+    const std::string lost = with_.lost_packets();
+    if (lost.empty()) return false;
+    add_bad("path", "packets of every size to arrive", "the network loses packets: ", lost,
+            "find the largest packet that passes (`ping -M do -s 1372 HOST`), and give the interfaces an MTU "
+            "28 bytes above it");
+    return true;
+  }
+
+  void describe_peer() {
+    const auto peer = with_.peer();
+    if (!peer) return;
+    const std::string names = base::join(peer->names, ", ");
+    add(tls::good("certificate",
+                  link::printable(peer->subject + ", names " + names + ", issuer " + peer->issuer +
+                                  ", serial " + peer->serial + ", SHA-256 " + peer->fingerprint)));
+    add(tls::examine_dates("the peer's certificate", *peer, who_.now));
+    const tls::certificate& own = who_.security->own();
+    if (meets_itself(*peer) || tls::shared_serials({own, *peer}).empty()) return;
+    add({grade::warning, "serial", "a serial that no other certificate of the CA has",
+         "the same serial as this node's, " + own.serial,
+         "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole "
+         "group",
+         "the certificates of the peer and of this node have the same serial number, " + own.serial +
+             ", so neither can be revoked without the other"});
+  }
+
+  // ---- the greeting ----
+
+  void greet() {
+    auto sent = with_.say(who_.mine);
+    auto answer = sent ? with_.next_message() : result<wire::message>(sent.error());
+    if (answer) return judge(*answer);
+    if (blame_path(answer.error())) return;
+    is_speechless_ = !who_.security;
+    add_bad("acceptance", "a hello from a node of group '" + who_.mine.group + "'",
+            "the peer did not accept this node: ", link::printable(answer.error().text),
+            "see the peer's log, which says why");
+  }
+
+  void judge(const wire::message& answer) {
+    const auto* const refused = std::get_if<mesh::goodbye>(&answer);
+    const std::string group = refused == nullptr ? "" : refused->policy.text;
+    const std::string& own = who_.mine.policy_text;
+    if (who_.follows_durability && group != own && engine::with_durability(own, group) == group)
+      return add(
+          tls::good("acceptance", "the peer accepts this node, which takes over the group's pc.durable"));
+    if (refused != nullptr)
+      return add_bad("acceptance", "a hello: that this node may be a member", "this node was ",
+                     "refused: " + link::printable(refused->text),
+                     "correct that at this node or at the peer");
+    if (const auto* theirs = std::get_if<mesh::hello>(&answer)) return judge_hello(*theirs);
+    add_bad("acceptance", "a hello", "the peer did not answer with a greeting, but with ", "another frame",
+            "check that it is a Hauberk node of a compatible version");
+  }
+
+  void judge_clock(std::int64_t ahead) {
+    const std::string words = mesh::clock_words(ahead);
+    if (words.empty()) return add(tls::good("peer's clock", "it agrees with ours"));
+    add({grade::warning, "peer's clock", "the time that we have", "it is " + words,
+         "run a time service (chrony, systemd-timesyncd) on both machines, since these clocks decide whether "
+         "a "
+         "certificate is valid"});
+  }
+
+  /// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
+  void judge_lists(const std::vector<base::list_id>& theirs) {
+    if (!who_.security) return;
+    const auto& ours = who_.security->lists();
+    for (const base::list_id& one : theirs) {
+      const std::string* const issuer = who_.security->list_issuer(one.issuer);
+      if (issuer == nullptr) continue;
+      const auto same = [&](const tls::revocation_list& each) { return each.id.issuer == one.issuer; };
+      const auto own = std::find_if(ours.begin(), ours.end(), same);
+      const std::string what = "the revocation list of " + *issuer;
+      if (own != ours.end() && own->id == one) {
+        add(tls::good("crl", what + " here is the group's, " + tls::list_words(one)));
+      } else if (own == ours.end() || is_newer(one, own->id)) {
+        add({grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
+             own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
+             "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
+             fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
+                         own == ours.end() ? "none" : "only " + tls::list_words(own->id))});
+      } else {
+        add({grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
+             "the group has " + tls::list_words(one),
+             "it spreads once this node is up. To spread it sooner, reload a member that has it "
+             "(socket.ssl_reload)",
+             fmt::format("this node has {} of {}, but the group has only {}", tls::list_words(own->id), what,
+                         tls::list_words(one))});
+      }
+    }
+  }
+
+  void judge_name(const std::string& theirs, const uuid& process) {
+    if (theirs != who_.mine.name) return;
+    const std::optional<bool> runs_here = who_.runs_here ? who_.runs_here(process) : std::nullopt;
+    if (runs_here == false)
+      return add_bad("member", "a name that no other running node has", "this node's name is taken: ",
+                     "'" + link::printable(theirs) + "' is the name of the node that runs there",
+                     "give this node its own name and certificate. If these are the files of that node, run "
+                     "the command at its machine");
+    if (const auto peer = with_.peer(); runs_here || (peer && meets_itself(*peer)))
+      return add(tls::good("member", "this node itself, which is running"));
+    add({grade::warning, "member", "a peer with another name than ours",
+         "it is called '" + link::printable(theirs) + "', too",
+         "unless the peer is this very node, give each its own node.name and certificate",
+         "the peer is called '" + link::printable(theirs) + "', as this node is"});
+  }
+
+  void judge_hello(const mesh::hello& theirs) {
+    const auto peer = with_.peer();
+    const link::channel through{who_.security ? &*who_.security : nullptr, peer ? &*peer : nullptr};
+    add(tls::good("acceptance", "the peer accepts this node: certificate, name, group, protocol and policy"));
+    if (const auto why = link::check_hello(who_.mine, theirs, through)) {
+      add_bad("greeting", "a hello that this node accepts, too",
+              "this node would refuse the peer: ", link::printable(why->here),
+              "correct that at this node or at the peer");
+    } else {
+      add(tls::good("greeting", "'" + link::printable(theirs.name) + "' of group '" +
+                                    link::printable(theirs.group) + "', protocol " +
+                                    std::to_string(theirs.protocol_min) + " to " +
+                                    std::to_string(theirs.protocol_max) + ", policy digest " +
+                                    link::printable(theirs.policy_digest.substr(0, 16))));
+    }
+    if (theirs.clock != 0) judge_clock(theirs.clock - std::time(nullptr));
+    judge_lists(theirs.lists);
+    judge_name(theirs.name, theirs.process);
+    [[maybe_unused]] const auto last =
+        with_.say(mesh::goodbye{static_cast<std::uint32_t>(errc::closed), "hauberk doctor was only looking"});
   }
 
   const visitor& who_;
@@ -59,154 +201,6 @@ class visiting {
   std::vector<finding> all_;
   bool is_speechless_ = false;
 };
-
-// ---- TLS ----
-
-bool visiting::secure() {
-  if (const auto done = with_.secure(); !done) {
-    if (blame_path(done.error())) return false;
-    is_speechless_ = true;
-    add_bad("handshake", "TLS as socket.ssl_* says, each side with a certificate that the other takes",
-            "the connection to this peer failed: ", link::printable(done.error().text),
-            "check the address, and the certificates and socket.ssl options of both nodes");
-    return false;
-  }
-  add(tls::good("handshake",
-                who_.security ? with_.version() + ", " + with_.cipher() : "none: plaintext (socket.ssl=no)"));
-  if (who_.security) describe_peer();
-  return true;
-}
-
-/// True when the peer is not to blame, but the way to it.
-bool visiting::blame_path(const error& why) {
-  if (why.code != errc::timed_out) return false;
-  const std::string lost = with_.lost_packets();
-  if (lost.empty()) return false;
-  add_bad("path", "packets of every size to arrive", "the network loses packets: ", lost,
-          "find the largest packet that passes (`ping -M do -s 1372 HOST`), and give the interfaces an MTU "
-          "28 bytes above it");
-  return true;
-}
-
-void visiting::describe_peer() {
-  const auto peer = with_.peer();
-  if (!peer) return;
-  const std::string names = base::join(peer->names, ", ");
-  add(tls::good("certificate",
-                link::printable(peer->subject + ", names " + names + ", issuer " + peer->issuer +
-                                ", serial " + peer->serial + ", SHA-256 " + peer->fingerprint)));
-  add(tls::examine_dates("the peer's certificate", *peer, who_.now));
-  const tls::certificate& own = who_.security->own();
-  if (meets_itself(*peer) || tls::shared_serials({own, *peer}).empty()) return;
-  add({grade::warning, "serial", "a serial that no other certificate of the CA has",
-       "the same serial as this node's, " + own.serial,
-       "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole group",
-       "the certificates of the peer and of this node have the same serial number, " + own.serial +
-           ", so neither can be revoked without the other"});
-}
-
-// ---- the greeting ----
-
-void visiting::greet() {
-  auto sent = with_.say(who_.mine);
-  auto answer = sent ? with_.next_message() : result<wire::message>(sent.error());
-  if (answer) return judge(*answer);
-  if (blame_path(answer.error())) return;
-  is_speechless_ = !who_.security;
-  add_bad("acceptance", "a hello from a node of group '" + who_.mine.group + "'",
-          "the peer did not accept this node: ", link::printable(answer.error().text),
-          "see the peer's log, which says why");
-}
-
-void visiting::judge(const wire::message& answer) {
-  const auto* const refused = std::get_if<mesh::goodbye>(&answer);
-  const std::string group = refused == nullptr ? "" : refused->policy.text;
-  const std::string& own = who_.mine.policy_text;
-  if (who_.follows_durability && group != own && engine::with_durability(own, group) == group)
-    return add(
-        tls::good("acceptance", "the peer accepts this node, which takes over the group's pc.durable"));
-  if (refused != nullptr)
-    return add_bad("acceptance", "a hello: that this node may be a member", "this node was ",
-                   "refused: " + link::printable(refused->text), "correct that at this node or at the peer");
-  if (const auto* theirs = std::get_if<mesh::hello>(&answer)) return judge_hello(*theirs);
-  add_bad("acceptance", "a hello", "the peer did not answer with a greeting, but with ", "another frame",
-          "check that it is a Hauberk node of a compatible version");
-}
-
-void visiting::judge_clock(std::int64_t ahead) {
-  const std::string words = mesh::clock_words(ahead);
-  if (words.empty()) return add(tls::good("peer's clock", "it agrees with ours"));
-  add({grade::warning, "peer's clock", "the time that we have", "it is " + words,
-       "run a time service (chrony, systemd-timesyncd) on both machines, since these clocks decide whether a "
-       "certificate is valid"});
-}
-
-/// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
-void visiting::judge_lists(const std::vector<base::list_id>& theirs) {
-  if (!who_.security) return;
-  const auto& ours = who_.security->lists();
-  for (const base::list_id& one : theirs) {
-    const std::string* const issuer = who_.security->list_issuer(one.issuer);
-    if (issuer == nullptr) continue;
-    const auto same = [&](const tls::revocation_list& each) { return each.id.issuer == one.issuer; };
-    const auto own = std::find_if(ours.begin(), ours.end(), same);
-    const std::string what = "the revocation list of " + *issuer;
-    if (own != ours.end() && own->id == one) {
-      add(tls::good("crl", what + " here is the group's, " + tls::list_words(one)));
-    } else if (own == ours.end() || is_newer(one, own->id)) {
-      add({grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
-           own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
-           "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
-           fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
-                       own == ours.end() ? "none" : "only " + tls::list_words(own->id))});
-    } else {
-      add({grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
-           "the group has " + tls::list_words(one),
-           "it spreads once this node is up. To spread it sooner, reload a member that has it "
-           "(socket.ssl_reload)",
-           fmt::format("this node has {} of {}, but the group has only {}", tls::list_words(own->id), what,
-                       tls::list_words(one))});
-    }
-  }
-}
-
-void visiting::judge_name(const std::string& theirs, const uuid& process) {
-  if (theirs != who_.mine.name) return;
-  const std::optional<bool> runs_here = who_.runs_here ? who_.runs_here(process) : std::nullopt;
-  if (runs_here == false)
-    return add_bad("member", "a name that no other running node has", "this node's name is taken: ",
-                   "'" + link::printable(theirs) + "' is the name of the node that runs there",
-                   "give this node its own name and certificate. If these are the files of that node, run "
-                   "the command at its machine");
-  if (const auto peer = with_.peer(); runs_here || (peer && meets_itself(*peer)))
-    return add(tls::good("member", "this node itself, which is running"));
-  add({grade::warning, "member", "a peer with another name than ours",
-       "it is called '" + link::printable(theirs) + "', too",
-       "unless the peer is this very node, give each its own node.name and certificate",
-       "the peer is called '" + link::printable(theirs) + "', as this node is"});
-}
-
-void visiting::judge_hello(const mesh::hello& theirs) {
-  const auto peer = with_.peer();
-  const link::channel through{who_.security ? &*who_.security : nullptr, peer ? &*peer : nullptr};
-  add(tls::good("acceptance", "the peer accepts this node: certificate, name, group, protocol and policy"));
-  if (const auto why = link::check_hello(who_.mine, theirs, through)) {
-    add_bad("greeting", "a hello that this node accepts, too",
-            "this node would refuse the peer: ", link::printable(why->here),
-            "correct that at this node or at the peer");
-  } else {
-    add(tls::good("greeting", "'" + link::printable(theirs.name) + "' of group '" +
-                                  link::printable(theirs.group) + "', protocol " +
-                                  std::to_string(theirs.protocol_min) + " to " +
-                                  std::to_string(theirs.protocol_max) + ", policy digest " +
-                                  link::printable(theirs.policy_digest.substr(0, 16))));
-  }
-  if (theirs.clock != 0) judge_clock(theirs.clock - std::time(nullptr));
-  judge_lists(theirs.lists);
-  judge_name(theirs.name, theirs.process);
-  [[maybe_unused]] const auto last =
-      with_.say(mesh::goodbye{static_cast<std::uint32_t>(errc::closed), "hauberk doctor was only looking"});
-}
 
 // ---- when TLS failed ----
 
