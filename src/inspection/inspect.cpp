@@ -27,17 +27,6 @@ std::string address_words(const ASN1_OCTET_STRING* from) {
   return base::join(groups, ":");
 }
 
-std::vector<std::string> addresses_of(const GENERAL_NAMES* names) {
-  std::vector<std::string> made;
-  for (int i = 0; i < sk_GENERAL_NAME_num(names); ++i) {
-    const GENERAL_NAME* name = sk_GENERAL_NAME_value(names, i);
-    if (name->type != GEN_IPADD) continue;
-    std::string text = address_words(name->d.ip);
-    if (!text.empty()) made.push_back(std::move(text));
-  }
-  return made;
-}
-
 std::string octets(const ASN1_OCTET_STRING* from) {
   if (from == nullptr) return {};
   return hex(ASN1_STRING_get0_data(from), static_cast<std::size_t>(ASN1_STRING_length(from)));
@@ -70,7 +59,11 @@ certificate_card card_of(X509* from) {
   made.serves = (usages & (XKU_SSL_SERVER | XKU_ANYEKU)) != 0;
   made.dials = (usages & (XKU_SSL_CLIENT | XKU_ANYEKU)) != 0;
   auto* names = static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(from, NID_subject_alt_name, nullptr, nullptr));
-  made.addresses = addresses_of(names);
+  for (int i = 0; i < sk_GENERAL_NAME_num(names); ++i) {
+    const GENERAL_NAME* name = sk_GENERAL_NAME_value(names, i);
+    std::string text = name->type == GEN_IPADD ? address_words(name->d.ip) : "";
+    if (!text.empty()) made.addresses.push_back(std::move(text));
+  }
   GENERAL_NAMES_free(names);
   ERR_clear_error();
   return made;

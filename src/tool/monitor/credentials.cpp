@@ -39,15 +39,10 @@ credentials::credentials(config options, const monitor_request& request) : optio
 result<void> credentials::load() {
   state_of_files_ = engine::state_of(paths_);
   loaded_at_ = std::chrono::steady_clock::now();
-  const auto node = load_node(), web = load_web();
-  return node ? web : node;
-}
-
-result<void> credentials::load_node() {
-  auto loaded = asking_with(options_, "");
-  if (!loaded) return loaded.error();
-  identity_ = std::move(*loaded);
-  return {};
+  auto node = asking_with(options_, "");
+  if (node) identity_ = std::move(*node);
+  const auto web = load_web();
+  return node ? web : node.error();
 }
 
 result<void> credentials::load_web() {

@@ -30,7 +30,6 @@ class credentials {
   [[nodiscard]] std::optional<tls::context> web_context() const;
 
  private:
-  result<void> load_node();
   result<void> load_web();
   [[nodiscard]] std::string fingerprints() const;
 

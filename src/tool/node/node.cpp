@@ -15,6 +15,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/options.hpp"
 #include "hauberk/group.hpp"
 #include "inspection/digest.hpp"
@@ -88,18 +89,17 @@ struct shared {
 
 /// What the stream lacks of the input, in words; nothing when it has all of it.
 std::string words_of(const feed::balance& what, bool has_unread) {
-  std::string text;
+  std::vector<std::string> parts;
   const auto add = [&](std::uint64_t count, const char* one, const char* more) {
-    if (count == 0) return;
-    text += (text.empty() ? "" : "; ") + std::to_string(count) + (count == 1 ? one : more);
+    if (count != 0) parts.push_back(std::to_string(count) + (count == 1 ? one : more));
   };
   add(what.missing, " message of the input is not in the stream",
       " messages of the input are not in the stream");
   add(what.unknown, " message may be in the stream or not: no member knows",
       " messages may be in the stream or not: no member knows");
   add(what.misplaced, " message stands after later ones", " messages stand after later ones");
-  if (has_unread) text += std::string(text.empty() ? "" : "; ") + "there is more input that was not read";
-  return text;
+  if (has_unread) parts.emplace_back("there is more input that was not read");
+  return base::join(parts, "; ");
 }
 
 class node {
@@ -113,7 +113,10 @@ class node {
     const int code = receive(seat);
     state_.leave.request();
     sender.join();
-    const int balance = judge_input(input);
+    feed::balance lacks = feed_.count();
+    if (what_.count > 0) lacks.missing = 0;  // what was only generated is nobody's loss
+    const std::string words = words_of(lacks, input.has_unread());
+    const int balance = words.empty() ? done : log_.said(incomplete, words);
     return code != done ? code : send_failure_ != done ? send_failure_.load() : balance;
   }
 
@@ -171,14 +174,6 @@ class node {
       return accepted.error();
     }
     return {};
-  }
-
-  /// When everything has ended. What was only generated is nobody's loss.
-  int judge_input(source& input) {
-    feed::balance lacks = feed_.count();
-    if (what_.count > 0) lacks.missing = 0;
-    const std::string words = words_of(lacks, input.has_unread());
-    return words.empty() ? done : log_.said(incomplete, words);
   }
 
   /// Prints events until the farewell, and writes whenever there is nothing more to print at once.

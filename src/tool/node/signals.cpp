@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdlib>
+#include <optional>
 #include <utility>
 
 #include "base/assert.hpp"
@@ -35,18 +36,16 @@ void signals::run() {
   using clock = std::chrono::steady_clock;
   // Some senders, `timeout` for one, deliver a signal twice: only who asks again later is in a hurry.
   constexpr auto patience = std::chrono::seconds(1);
-  bool leaving = false;
-  clock::time_point asked;
+  std::optional<clock::time_point> asked_to_leave;
   while (end_.wait_readable(file_)) {
     signalfd_siginfo got{};
     if (::read(file_, &got, sizeof got) != static_cast<ssize_t>(sizeof got)) continue;
     if (const auto other = others_.find(static_cast<int>(got.ssi_signo)); other != others_.end()) {
       other->second();
-    } else if (leaving) {
-      if (clock::now() - asked > patience) std::_Exit(128 + static_cast<int>(got.ssi_signo));
+    } else if (asked_to_leave) {
+      if (clock::now() - *asked_to_leave > patience) std::_Exit(128 + static_cast<int>(got.ssi_signo));
     } else {
-      leaving = true;
-      asked = clock::now();
+      asked_to_leave = clock::now();
       on_leave_();
     }
   }

@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iostream>
 #include <set>
+#include <tuple>
 
 #include "authority/pem_text.hpp"
 #include "base/format.hpp"
@@ -72,28 +73,21 @@ result<void> note_members(const ca_folder& authority, const std::vector<server>&
   return tls::replace_file(authority.file(members_file), base::join(names, "\n") + "\n", 0644);
 }
 
-result<void> keep_note(const std::string& file, bool is_so, const std::string& text) {
-  if (is_so) return tls::replace_file(file, text, 0644);
-  std::error_code failure;
-  std::filesystem::remove(file, failure);
-  if (!failure) return {};
-  return error(errc::bad_file, "cannot remove '" + file + "': " + failure.message());
-}
-
 /// A new member must have the settings of its cluster. The folders of earlier versions have no such files:
 /// they were strict, not durable, and let the SST scripts decide about TLS.
 result<void> note_choices(const ca_folder& authority, cluster_choices chosen) {
-  auto good =
-      keep_note(authority.file(durable_file), chosen.is_durable, "The members have pc.durable=yes.\n");
-  if (good)
-    good = keep_note(authority.file(script_tls_file), chosen.disables_script_tls,
-                     "The servers have ssl-mode=DISABLED in [sst].\n");
-  if (good)
-    good = keep_note(authority.file(encryption_file), chosen.encrypts_history,
-                     "The members encrypt their history files.\n");
-  if (!good) return good;
-  return keep_note(authority.file(relaxed_file), !chosen.is_strict,
-                   "The servers have MariaDB's default isolation.\n");
+  for (const auto& [name, is_so, text] :
+       {std::tuple{durable_file, chosen.is_durable, "The members have pc.durable=yes.\n"},
+        {script_tls_file, chosen.disables_script_tls, "The servers have ssl-mode=DISABLED in [sst].\n"},
+        {encryption_file, chosen.encrypts_history, "The members encrypt their history files.\n"},
+        {relaxed_file, !chosen.is_strict, "The servers have MariaDB's default isolation.\n"}}) {
+    const std::string file = authority.file(name);
+    std::error_code failure;
+    if (!is_so) std::filesystem::remove(file, failure);
+    if (failure) return error(errc::bad_file, "cannot remove '" + file + "': " + failure.message());
+    if (auto good = is_so ? tls::replace_file(file, text, 0644) : result<void>(); !good) return good;
+  }
+  return {};
 }
 
 /// The configuration of a server that lacks the others would make it a cluster of its own.
@@ -126,20 +120,13 @@ result<void> note_if_missing(const ca_folder& authority, const node_in_folder& n
   return authority.note_issued(ca, node.card.is);
 }
 
-/// The key stays, so a running server needs nothing new.
-result<void> add_member_mark(const ca_folder& authority, const node_in_folder& node, std::int64_t now) {
-  const authority_files ca = authority.authority("ca");
-  const auto made = tls::renew_node({.keeps_key = true, .adds_member_mark = true}, ca.pair, node.files, now);
-  return made ? authority.note_issued(ca, *made) : made.error();
-}
-
 /// One that is there already stays, if the other servers would accept it.
 result<void> provide_certificate(const ca_folder& authority, const server& one, std::int64_t now) {
   const auto known = authority.nodes();
   if (!known) return known.error();
   const auto old = std::ranges::find(*known, one.name, &node_in_folder::name);
+  const authority_files ca = authority.authority("ca");
   if (old == known->end()) {
-    const authority_files ca = authority.authority("ca");
     drop_lone_key(authority.pair(one.name));
     const auto made =
         tls::make_node({.name = one.name, .has_member_mark = true}, ca.pair, authority.pair(one.name), now);
@@ -148,8 +135,11 @@ result<void> provide_certificate(const ca_folder& authority, const server& one, 
   const auto is_revoked = authority.is_revoked(*old);
   if (!is_revoked) return is_revoked.error();
   if (!*is_revoked && old->card.is.not_after > now) {
-    const result<void> noted = note_if_missing(authority, *old);
-    return noted && !old->card.is.has_member_mark ? add_member_mark(authority, *old, now) : noted;
+    if (auto noted = note_if_missing(authority, *old); !noted || old->card.is.has_member_mark) return noted;
+    // The key stays, so a running server needs nothing new.
+    const auto made =
+        tls::renew_node({.keeps_key = true, .adds_member_mark = true}, ca.pair, old->files, now);
+    return made ? authority.note_issued(ca, *made) : made.error();
   }
   return error(
       errc::bad_certificate,
