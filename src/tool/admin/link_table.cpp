@@ -9,8 +9,7 @@
 #include "engine/status/matrix.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
-#include "tool/admin/segments.hpp"
-#include "tool/admin/troubles.hpp"
+#include "tool/admin/reports.hpp"
 #include "tool/json_line.hpp"
 
 namespace hauberk::tool {

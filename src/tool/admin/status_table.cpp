@@ -12,8 +12,7 @@
 #include "link/greeting.hpp"
 #include "replica/keepers.hpp"
 #include "tls/trust/validity.hpp"
-#include "tool/admin/segments.hpp"
-#include "tool/admin/troubles.hpp"
+#include "tool/admin/reports.hpp"
 #include "tool/json_line.hpp"
 
 namespace hauberk::tool {

@@ -5,7 +5,7 @@
 #include "base/format.hpp"
 #include "base/options.hpp"
 #include "link/greeting.hpp"
-#include "tool/admin/segments.hpp"
+#include "tool/admin/reports.hpp"
 #include "tool/doctor/checks.hpp"
 
 namespace hauberk::tool {

@@ -6,7 +6,7 @@
 #include "base/format.hpp"
 #include "link/greeting.hpp"
 #include "tls/trust/validity.hpp"
-#include "tool/admin/troubles.hpp"
+#include "tool/admin/reports.hpp"
 #include "tool/monitor/model/timeline.hpp"
 
 namespace hauberk::tool::monitor {

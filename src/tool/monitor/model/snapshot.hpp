@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "tool/admin/segments.hpp"
+#include "tool/admin/reports.hpp"
 #include "tool/client/request.hpp"
 
 namespace hauberk::tool::monitor {

@@ -2,7 +2,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
-#include "tool/admin/troubles.hpp"
+#include "tool/admin/reports.hpp"
 #include "tool/monitor/model/findings.hpp"
 #include "tool/monitor/model/timeline.hpp"
 #include "tool/monitor/web/documents.hpp"
