@@ -42,6 +42,16 @@ struct segment_line {
 };
 [[nodiscard]] std::vector<segment_line> segment_lines(std::span<const mesh::member_report> members);
 
+/// nlohmann-json calls this, for `status` and for the monitor.
+template <typename Json>
+void to_json(Json& to, const segment_line& line) {
+  to = {{"from", line.from},
+        {"to", line.to},
+        {"round_trip_seconds", line.round_trip_us == 0 ? Json() : Json(line.round_trip_us / 1e6)},
+        {"sent_bytes", line.sent_bytes},
+        {"returned_bytes", line.returned_bytes}};
+}
+
 /// The shorter of two round trips, where 0 means not known.
 [[nodiscard]] std::uint32_t shorter_round_trip(std::uint32_t first_us, std::uint32_t second_us);
 /// "80.3 ms", or "not known" for 0.

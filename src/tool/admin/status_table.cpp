@@ -99,10 +99,10 @@ class group_report {
                        {"durable", said_.report ? json(is_durable()) : json()},
                        {"open", openness() != nullptr},
                        {"keepers", keeper_objects()},
-                       {"between_segments", line_objects()},
+                       {"between_segments", segment_lines(said_.members)},
                        {"absent_peers", absent_.addresses},
-                       {"tasks", task_objects()},
-                       {"findings", finding_objects()},
+                       {"tasks", all_.tasks},
+                       {"findings", all_.findings},
                        {"well", is_well()},
                        {"words", words()}});
     return made;
@@ -133,38 +133,9 @@ class group_report {
       made.push_back({{"name", keeper.name}, {"present", keeper.is_present}});
     return made;
   }
-  [[nodiscard]] json line_objects() const {
-    json lines = json::array();
-    for (const segment_line& line : segment_lines(said_.members))
-      lines.push_back(
-          {{"from", line.from},
-           {"to", line.to},
-           {"round_trip_seconds", line.round_trip_us == 0 ? json() : json(line.round_trip_us / 1e6)},
-           {"sent_bytes", line.sent_bytes},
-           {"returned_bytes", line.returned_bytes}});
-    return lines;
-  }
-  [[nodiscard]] json task_objects() const {
-    json made = json::array();
-    for (const monitor::shared_task& task : all_.tasks)
-      made.push_back({{"text", task.text}, {"running", task.running}, {"finished", task.finished}});
-    return made;
-  }
   [[nodiscard]] std::string primary_words() const {
     if (is_in_no_view()) return all_.primaries() == 0 ? "not primary" : "primary without this node";
     return has_quorum_here() ? "primary" : "not primary";
-  }
-
-  [[nodiscard]] json finding_objects() const {
-    json made = json::array();
-    for (const monitor::finding& one : all_.findings)
-      made.push_back({{"severity", name_of(one.level)},
-                      {"kind", one.kind},
-                      {"subject", one.subject.empty() ? json() : json(one.subject)},
-                      {"title", one.title},
-                      {"detail", one.detail},
-                      {"advice", one.advice}});
-    return made;
   }
 
   /// The model has each name without control characters.

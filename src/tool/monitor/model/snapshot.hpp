@@ -206,4 +206,19 @@ inline const char* name_of(severity level) {
   return std::array{"critical", "warning", "notice"}[static_cast<std::size_t>(level)];
 }
 
+// nlohmann-json calls these, for `status` and for the monitor.
+template <typename Json>
+void to_json(Json& to, const shared_task& task) {
+  to = {{"text", task.text}, {"running", task.running}, {"finished", task.finished}};
+}
+template <typename Json>
+void to_json(Json& to, const finding& found) {
+  to = {{"severity", name_of(found.level)},
+        {"kind", found.kind},
+        {"subject", found.subject.empty() ? Json() : Json(found.subject)},
+        {"title", found.title},
+        {"detail", found.detail},
+        {"advice", found.advice}};
+}
+
 }  // namespace hauberk::tool::monitor

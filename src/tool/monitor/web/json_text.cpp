@@ -115,15 +115,6 @@ object link_object(const link_status& link, const snapshot& from) {
       .set("smoothed_round_trip_seconds", trip.smoothed_us / 1e6, link.round_trip.has_value());
 }
 
-object line_object(const segment_line& line) {
-  return object()
-      .set("from", line.from)
-      .set("to", line.to)
-      .set("round_trip_seconds", line.round_trip_us / 1e6, line.round_trip_us != 0)
-      .set("sent_bytes", line.sent_bytes)
-      .set("returned_bytes", line.returned_bytes);
-}
-
 object change_object(const wire::membership_change& change) {
   constexpr std::array kinds{"unknown", "joined",  "left",        "lost",
                              "lost",    "evicted", "quorum_lost", "quorum_regained"};
@@ -133,20 +124,6 @@ object change_object(const wire::membership_change& change) {
       .text("kind", kinds[static_cast<std::size_t>(change.kind)])
       .text("member", change.member)
       .text("reason", explanation_of(change));
-}
-
-object finding_object(const finding& found) {
-  return object()
-      .text("severity", name_of(found.level))
-      .text("kind", found.kind)
-      .text("subject", found.subject)
-      .text("title", found.title)
-      .text("detail", found.detail)
-      .text("advice", found.advice);
-}
-
-object task_object(const shared_task& task) {
-  return object().text("text", task.text).set("running", task.running).set("finished", task.finished);
 }
 
 object sample_object(const sample& taken) {
@@ -176,13 +153,13 @@ std::string json_of(const snapshot& from, std::int64_t now_ms) {
              .set("durable", report != nullptr && report->is_durable, report != nullptr)
              .set("position", from.position)
              .set("ca", certificate_object("", from.ca_ends, from).fields, from.ca_ends != 0)
-             .set("findings", array_of(from.findings, finding_object))
-             .set("tasks", array_of(from.tasks, task_object))
+             .set("findings", from.findings)
+             .set("tasks", from.tasks)
              .set("sides", array_of(from.sides, side_object))
              .set("members",
                   array_of(from.members, [&](const auto& each) { return member_object(each, from); }))
              .set("links", array_of(from.links, [&](const auto& each) { return link_object(each, from); }))
-             .set("between_segments", array_of(from.between_segments, line_object))
+             .set("between_segments", from.between_segments)
              .set("changes", array_of(from.changes, change_object))
              .set("samples", array_of(from.samples, sample_object))
              .fields.dump(-1, ' ', false, json::error_handler_t::replace) +
