@@ -98,6 +98,23 @@ struct options_request {
   bool json = false;
 };
 
+struct certs_request {
+  std::string action;  ///< renew, revoke, rotate-ca or show; empty = make certificates
+  bool ca = false;     ///< make the authority
+  std::string ca_name;
+  std::vector<std::string> nodes;  ///< to make: NAME or NAME,ALTERNATIVE,...
+  std::string folder = ".";
+  int days = 0;                      ///< 0 = what is usual: ten years for an authority, 825 days for a node
+  std::string password_file;         ///< has the passphrase of the authority's key; empty = it is not locked
+  std::string key;                   ///< p256, p384 or rsa; empty = what is usual
+  std::vector<std::string> targets;  ///< of renew: NAME; of revoke: NAME, FILE or serial:HEX; of show: FILE
+  bool all = false, keeps_key = false;  ///< of renew
+  std::string reason;                   ///< of revoke
+  int crl_days = 365;                   ///< likewise
+  std::string step;                     ///< of rotate-ca: begin, switch or end
+  bool json = false;                    ///< of show
+};
+
 struct setup_request {
   std::vector<std::string> servers;      ///< NAME or NAME,ADDRESS
   std::vector<std::string> arbitrators;  ///< the same
@@ -135,6 +152,7 @@ int run_history(const history_request& what);
 int run_position(const position_request& what);
 int run_backup(const backup_request& what);
 int run_options(const options_request& what);
+int run_certs(const certs_request& what);
 int run_setup(const setup_request& what);
 int run_to_galera(const to_galera_request& what);
 int run_bench(const bench_request& what);

@@ -343,7 +343,7 @@ int run(int argc, char** argv) {
   all.add("status", "show whether a running group is primary, and how each member is", run_status,
           default_to_local_node);
   all.add("monitor", "serve a page and metrics about a running group", run_monitor, default_to_local_node);
-  all.add("certs", "make, renew, revoke and show certificates", hauberk::tool::run);
+  all.add("certs", "make, renew, revoke and show certificates", run_certs);
   all.add("setup", "make certificates and configuration for a MariaDB cluster", run_setup);
   all.add("to-galera", "print the configuration with which a server goes back to Galera", run_to_galera);
   all.add("arbitrator", "run a member that votes and has no database", run_arbitrator);

@@ -10,6 +10,8 @@
 #include "base/options.hpp"
 #include "tls/files/file_text.hpp"
 #include "tool/certs/ca_folder.hpp"
+#include "tool/exit_codes.hpp"
+#include "tool/log.hpp"
 
 namespace hauberk::tool {
 namespace {
@@ -79,14 +81,14 @@ result<tls::certificate_card> find_node(const ca_folder& folder, const std::stri
                                    "certs --node in a folder of its own");
 }
 
-result<void> renew_one(const certs_request& where, const renew_request& what, const ca_folder& folder,
-                       const std::string& name, std::int64_t now) {
+result<void> renew_one(const certs_request& what, const ca_folder& folder, const std::string& name,
+                       std::int64_t now) {
   const auto old = find_node(folder, name);
   if (!old) return old.error();
   tls::renewal how;
   how.keeps_key = what.keeps_key;
-  if (where.days > 0) how.days = where.days;
-  if (!where.key.empty()) how.key = kind_of(where.key);
+  if (what.days > 0) how.days = what.days;
+  if (!what.key.empty()) how.key = kind_of(what.key);
   const authority_files ca = folder.authority("ca");
   const tls::pair_files files = folder.pair(name);
   const auto made = tls::renew_node(how, ca.pair, files, now);
@@ -123,18 +125,7 @@ result<std::vector<std::string>> nodes_to_renew(const ca_folder& folder) {
   return names;
 }
 
-}  // namespace
-
-result<void> make_authority(const certs_request& how, const std::string& name, const tls::pair_files& into,
-                            std::int64_t now) {
-  tls::ca_request request{.name = name, .key = kind_of(how.key)};
-  if (how.days > 0) request.days = how.days;
-  if (const auto made = tls::make_ca(request, into, now); !made) return made.error();
-  std::cout << "made " << into.cert << " and " << into.key << " (keep the key off the nodes)\n";
-  return {};
-}
-
-result<void> run_certs(const certs_request& what) {
+result<void> make_certificates(const certs_request& what) {
   if (!what.ca && what.nodes.empty())
     return error(
         errc::bad_option,
@@ -163,15 +154,37 @@ result<void> run_certs(const certs_request& what) {
   return {};
 }
 
-result<void> run_renew(const certs_request& where, const renew_request& what) {
-  ca_folder folder(where.folder, where.password_file);
+result<void> carry_out_action(const certs_request& what) {
+  if (what.action.empty()) return make_certificates(what);
+  if (what.action == "show") return show_certificates(what);
+  ca_folder folder(what.folder, what.password_file);
   if (auto good = folder.lock(); !good) return good;
-  const auto names = what.all ? nodes_to_renew(folder) : what.nodes;
-  if (!names) return names.error();
   const std::int64_t now = std::time(nullptr);
+  if (what.action == "revoke") return revoke_certificates(what, folder, now);
+  if (what.action == "rotate-ca") return rotate_authority(what, folder, now);
+  const auto names = what.all ? nodes_to_renew(folder) : what.targets;
+  if (!names) return names.error();
   for (const std::string& name : *names)
-    if (auto made = renew_one(where, what, folder, name, now); !made) return made;
+    if (auto made = renew_one(what, folder, name, now); !made) return made;
   return {};
+}
+
+}  // namespace
+
+result<void> make_authority(const certs_request& how, const std::string& name, const tls::pair_files& into,
+                            std::int64_t now) {
+  tls::ca_request request{.name = name, .key = kind_of(how.key)};
+  if (how.days > 0) request.days = how.days;
+  if (const auto made = tls::make_ca(request, into, now); !made) return made.error();
+  std::cout << "made " << into.cert << " and " << into.key << " (keep the key off the nodes)\n";
+  return {};
+}
+
+int run_certs(const certs_request& what) {
+  if (what.action == "renew" && what.targets.empty() != what.all)
+    return logger("info").said(bad_usage, "certs renew: give the nodes' names, or --all");
+  const result<void> good = carry_out_action(what);
+  return good ? done : logger("info").said(exit_code_of(good.error().code), "certs: " + good.error().text);
 }
 
 }  // namespace hauberk::tool

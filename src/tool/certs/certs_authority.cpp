@@ -1,6 +1,5 @@
 // Revoking, and handing over from one authority to the next.
 #include <algorithm>
-#include <ctime>
 #include <iostream>
 
 #include "authority/crl.hpp"
@@ -247,16 +246,13 @@ result<void> end_rotation(const ca_folder& folder) {
 
 }  // namespace
 
-result<void> run_revoke(const certs_request& where, const revoke_request& what) {
-  ca_folder folder(where.folder, where.password_file);
-  if (auto good = folder.lock(); !good) return good;
+result<void> revoke_certificates(const certs_request& what, const ca_folder& folder, std::int64_t now) {
   if (folder.authorities().empty())
     return error(errc::bad_file,
                  folder.authority("ca").pair.cert +
                      ": no authority with its key in this folder: give --dir where ca.pem and "
                      "ca-key.pem are");
-  const std::int64_t now = std::time(nullptr);
-  const auto targets = targets_of(folder, what.what, now);
+  const auto targets = targets_of(folder, what.targets, now);
   if (!targets) return targets.error();
   if (auto good = check_shared(folder, *targets); !good) return good;
   for (const revoked& one : *targets)
@@ -268,16 +264,14 @@ result<void> run_revoke(const certs_request& where, const revoke_request& what) 
          "wsrep_provider_options='socket.ssl_crl=FILE;socket.ssl_reload=1'\n"
          "  at hauberk node or an arbitrator: send HUP\n"
          "the others hear of it"
-      << (what.what.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n")
+      << (what.targets.empty() ? "\n" : "; a node that goes on needs a new certificate: certs renew\n")
       << "if this is the CA of a monitor's web clients, give it to hauberk monitor as --tls-crl instead\n";
   return {};
 }
 
-result<void> run_rotate_ca(const certs_request& where, const std::string& step) {
-  ca_folder folder(where.folder, where.password_file);
-  if (auto good = folder.lock(); !good) return good;
-  if (step == "begin") return begin_rotation(where, folder, std::time(nullptr));
-  return step == "switch" ? switch_authority(folder) : end_rotation(folder);
+result<void> rotate_authority(const certs_request& what, const ca_folder& folder, std::int64_t now) {
+  if (what.step == "begin") return begin_rotation(what, folder, now);
+  return what.step == "switch" ? switch_authority(folder) : end_rotation(folder);
 }
 
 }  // namespace hauberk::tool

@@ -153,13 +153,13 @@ void print_json(const shown_crl& one) {
 
 }  // namespace
 
-result<void> run_show(const certs_request& where, const show_request& what) {
-  const auto files = what.files.empty() ? ca_folder(where.folder).pem_files() : what.files;
+result<void> show_certificates(const certs_request& what) {
+  const auto files = what.targets.empty() ? ca_folder(what.folder).pem_files() : what.targets;
   if (!files) return files.error();
-  const auto all = gather(*files, !what.files.empty());
+  const auto all = gather(*files, !what.targets.empty());
   if (!all) return all.error();
   if (all->certificates.empty() && all->crls.empty())
-    return error(errc::bad_file, "no PEM certificate or CRL in " + where.folder + ": give files, or --dir");
+    return error(errc::bad_file, "no PEM certificate or CRL in " + what.folder + ": give files, or --dir");
   const std::int64_t now = std::time(nullptr);
   for (const auto& one : all->certificates) what.json ? print_json(one, now) : print(one, now);
   for (const auto& one : all->crls) what.json ? print_json(one) : print(one, now);

@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "tool/certs/certs.hpp"
 #include "tool/commands.hpp"
 
 namespace hauberk::tool {
@@ -32,21 +31,10 @@ inline CLI::Option* add_node_options(CLI::App& command, option_sources& request)
   return options;
 }
 
-struct certs_command {
-  certs_request where;
-  renew_request renewal;
-  revoke_request revocation;
-  show_request shown;
-  std::string step;
-  CLI::App *renew = nullptr, *revoke = nullptr, *rotate = nullptr, *show = nullptr;
-};
-
 void describe(CLI::App& command, history_request& log);
 void describe(CLI::App& command, position_request& position);
 void describe(CLI::App& command, backup_request& backup);
-void describe(CLI::App& command, certs_command& certs);
-/// Returns the exit code.
-int run(const certs_command& certs);
+void describe(CLI::App& command, certs_request& certs);
 
 [[nodiscard]] std::string manual_page(const CLI::App& tool);
 [[nodiscard]] std::string bash_completion(const CLI::App& tool);
