@@ -2,7 +2,6 @@
 
 #include <openssl/asn1.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <cctype>

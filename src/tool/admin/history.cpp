@@ -1,8 +1,6 @@
 // `hauberk log FILE`: what a node's history file has.
 #include "tool/admin/history.hpp"
 
-#include <sys/stat.h>
-
 #include <cstdint>
 #include <functional>
 #include <iostream>
