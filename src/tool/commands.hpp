@@ -67,7 +67,7 @@ struct monitor_request : option_sources {
   std::string listen = "127.0.0.1:9568";
   std::size_t members = 0;  ///< how many the group should have; 0 = all that were seen
   double interval_seconds = 2;
-  int warn_days = usual_warn_days;  ///< before a certificate expires
+  int warn_days = usual_warn_days;
   std::string tls_cert, tls_key, tls_ca, tls_crl;
 };
 

@@ -35,7 +35,7 @@ struct server_findings {
 [[nodiscard]] std::vector<tls::finding> examine_backup_filters(
     const std::vector<base::options::assignment>& lines, const std::string& path);
 
-/// `lines` are those of its option files, with `server_lines::all`. `has_bootstrap_option`: pc.bootstrap.
+/// `lines` are those of its option files, from `all_server_lines`. `has_bootstrap_option`: pc.bootstrap.
 /// `is_durable`: pc.durable, by the policy that the server goes by. `script_lines` are those of `[sst]`.
 [[nodiscard]] server_findings examine_server(const std::vector<base::options::assignment>& lines,
                                              const std::vector<base::options::assignment>& script_lines,

@@ -1,8 +1,6 @@
-// `hauberk doctor`: before joining, says of each check whether it is good, what was expected and got, and
-// what to change.
-// Gathers findings from the options, the node's material (inspection/examine), this machine's clock, the node
-// if it runs (in_force), and the peers named (visit), and the group (monitor/model). It prints the worst
-// first, and sums up.
+// `hauberk doctor`: says of each check whether it is good, what was expected and got, and what to change. It
+// gathers findings from the options, the node's material (inspection/examine), the clock, the node if it runs
+// (in_force), the peers (visit) and the group (monitor/model). It prints the worst first, and sums up.
 #include <sys/timex.h>
 #include <unistd.h>
 
