@@ -4,20 +4,115 @@
 #include <algorithm>
 #include <atomic>
 #include <utility>
+#include <variant>
+#include <mutex>
+#include <unordered_map>
+#include <chrono>
+#include <condition_variable>
 
-#include "api/applied_position.hpp"
 #include "api/callbacks.hpp"
-#include "api/cookies.hpp"
 #include "api/events.hpp"
 #include "api/fragments.hpp"
 #include "api/held_engine.hpp"
 #include "api/options/live_options.hpp"
-#include "api/timed_turn.hpp"
 #include "engine/engine.hpp"
 #include "engine/status/latest.hpp"
 #include "hauberk/group.hpp"
+#include "hauberk/events.hpp"
 
 namespace hauberk {
+
+/// The position that an application has to keep with its state: `group::applied`.
+/// It is written by the thread that receives, and read by any.
+class applied_position {
+ public:
+  /// What was applied before the first item.
+  explicit applied_position(const recovered_position& begins)
+      : at_(begins.position), history_(begins.history) {}
+
+  /// `one` goes to the application.
+  void note(const engine::item& one) {
+    if (const auto* text = std::get_if<engine::message_item>(&one)) return raise(text->position, nullptr);
+    if (const auto* empty = std::get_if<engine::filler_item>(&one))
+      return raise(empty->position, empty->past.get());
+    if (const auto* seen = std::get_if<replica::view_event>(&one))
+      return raise(seen->position, seen->what.get());
+    if (const auto* step = std::get_if<replica::policy_event>(&one)) raise(step->position, step->what.get());
+  }
+
+  [[nodiscard]] position_t position() const noexcept { return at_.load(std::memory_order_relaxed); }
+  /// `newest`: in the node's log now.
+  [[nodiscard]] recovered_position get(const replica::view_ptr& newest) const {
+    recovered_position made{{},
+                            at_.load(std::memory_order_acquire)};  // before the history: later ones have it
+    made.history = history_.get();
+    // Where a part of the group was forced to go on, entries may stand before the view that names its
+    // history.
+    const bool is_named = !made.history.is_nil() && (!newest || newest->continues(made));
+    if (made.position != 0 && !is_named && newest) made.history = newest->history;
+    return made;
+  }
+
+ private:
+  /// `view`: what stands there, where it is one. One that is told again has a position from before.
+  void raise(position_t at, const replica::view* view) {
+    if (at <= at_.load(std::memory_order_relaxed)) return;
+    if (view != nullptr && view->history != history_.last_set()) history_.set(view->history);
+    at_.store(at, std::memory_order_release);
+  }
+
+  std::atomic<position_t> at_;
+  engine::latest<uuid> history_;
+};
+
+/// The cookies of broadcasts that have not ended, by ticket. Every broadcast ends once, so none stays. A
+/// program without cookies pays one look at a counter for each of its own messages.
+class cookies {
+ public:
+  /// To be called before anybody can see that broadcast.
+  void add(ticket_t ticket, cookie_t cookie) {
+    const std::lock_guard hold(mutex_);
+    open_.emplace(ticket, cookie);
+    count_.store(open_.size(), std::memory_order_relaxed);  // seen by whoever sees the broadcast
+  }
+
+  /// 0 if it has none.
+  cookie_t take(ticket_t ticket) {
+    if (ticket == 0 || count_.load(std::memory_order_relaxed) == 0) return 0;
+    const std::lock_guard hold(mutex_);
+    const auto found = open_.extract(ticket);
+    count_.store(open_.size(), std::memory_order_relaxed);
+    return found.empty() ? 0 : found.mapped();
+  }
+
+ private:
+  std::atomic<std::size_t> count_{0};
+  std::mutex mutex_;
+  std::unordered_map<ticket_t, cookie_t> open_;
+};
+
+/// For `std::unique_lock` with a timeout. `std::timed_mutex` would do, but ThreadSanitizer does not see it
+/// being locked that way.
+class timed_turn {
+ public:
+  [[nodiscard]] bool try_lock_for(std::chrono::milliseconds timeout) {
+    std::unique_lock guard(mutex_);
+    if (!freed_.wait_for(guard, timeout, [this] { return !is_taken_; })) return false;
+    is_taken_ = true;
+    return true;
+  }
+
+  void unlock() {
+    const std::lock_guard guard(mutex_);
+    is_taken_ = false;
+    freed_.notify_one();
+  }
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable freed_;
+  bool is_taken_ = false;
+};
 
 class group::impl {
  public:
@@ -40,8 +135,7 @@ class group::impl {
   hauberk::cookies cookies;
 
   [[nodiscard]] bool is_here() const noexcept { return engine_.is_here(); }
-  engine::engine& inside() { return *engine_; }
-  [[nodiscard]] const engine::engine& inside() const { return *engine_; }
+  [[nodiscard]] engine::engine& inside() const { return *engine_; }
 
   result<ticket_t> broadcast_gathered(std::span<const std::span<const std::byte>> parts, cookie_t cookie,
                                       bool is_urgent) {

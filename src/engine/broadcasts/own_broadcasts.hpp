@@ -5,15 +5,70 @@
 #include <cstdint>
 #include <optional>
 #include <utility>
+#include <algorithm>
+#include <cstddef>
+#include <deque>
 
-#include "engine/broadcasts/flight_times.hpp"
 #include "engine/broadcasts/send_share.hpp"
 #include "engine/broadcasts/submissions.hpp"
-#include "engine/broadcasts/tickets.hpp"
 #include "engine/delivery/delivery.hpp"
 #include "engine/strand.hpp"
+#include "base/assert.hpp"
+#include "base/time.hpp"
 
 namespace hauberk::engine {
+
+/// Two numberings of the same broadcasts. The application's tickets are given out on its own threads, at
+/// once; the replica numbers what reaches it. A broadcast that the replica refuses (the quorum was lost in
+/// between) has a ticket but no number there, so the two drift apart by ranges.
+class ticket_ranges {
+ public:
+  /// From the replica's `theirs` on, tickets are `ours` on. Both rise from call to call.
+  void note(std::uint64_t theirs, std::uint64_t ours) {
+    if (!ranges_.empty() && ours - ranges_.back().ours == theirs - ranges_.back().theirs) return;
+    ranges_.push_back({theirs, ours});
+    if (ranges_.size() > ranges_max) ranges_.pop_front();  // that long ago, all of it is resolved
+  }
+
+  [[nodiscard]] std::uint64_t translate(std::uint64_t theirs) const {
+    if (!ranges_.empty() && theirs >= ranges_.back().theirs)
+      return ranges_.back().ours + (theirs - ranges_.back().theirs);
+    const auto after = std::upper_bound(ranges_.begin(), ranges_.end(), theirs,
+                                        [](std::uint64_t value, const range& r) { return value < r.theirs; });
+    HAUBERK_ASSERT(after != ranges_.begin(), "the replica only knows tickets that were handed to it");
+    const range& in = *std::prev(after);
+    return in.ours + (theirs - in.theirs);
+  }
+
+ private:
+  static constexpr std::size_t ranges_max = 4096;
+  struct range {
+    std::uint64_t theirs = 0, ours = 0;
+  };
+  std::deque<range> ranges_;
+};
+
+/// How long broadcasts take until they come back. They are accepted in batches and resolved in order, so a
+/// queue of batches is enough. It is as long as what is in flight.
+class flight_times {
+ public:
+  /// The tickets after those noted before, up to `last`, were taken up at `now`.
+  void note(std::uint64_t last, base::time_point now) { batches_.push_back({last, now}); }
+
+  /// When `ticket` was taken up. Forgets those before it; of these nothing is known any more.
+  std::optional<base::time_point> land(std::uint64_t ticket) {
+    while (!batches_.empty() && batches_.front().last < ticket) batches_.pop_front();
+    if (batches_.empty()) return std::nullopt;
+    return batches_.front().at;
+  }
+
+ private:
+  struct batch {
+    std::uint64_t last;
+    base::time_point at;
+  };
+  std::deque<batch> batches_;
+};
 
 class own_broadcasts {
  public:

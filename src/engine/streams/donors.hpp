@@ -6,6 +6,9 @@
 #include <set>
 #include <string>
 #include <vector>
+#include <algorithm>
+#include <tuple>
+#include <utility>
 
 namespace hauberk::engine {
 
@@ -35,8 +38,18 @@ struct donor_wishes {
 /// Those that have `failed` come last; then the host's preference counts, then the segment, then who is most
 /// advanced. Names are the same everywhere, so that of equal members joiners with other names begin with
 /// other ones.
-[[nodiscard]] std::vector<std::string> in_order(std::vector<donor> all, const std::string& joiner,
+[[nodiscard]] inline std::vector<std::string> in_order(std::vector<donor> all, const std::string& joiner,
                                                 const std::vector<std::string>& preferred,
-                                                const std::set<std::string>& failed);
+                                                const std::set<std::string>& failed) {
+  const auto rank = [&](const donor& one) {
+    const auto at = std::ranges::find(preferred, one.name) - preferred.begin();
+    return std::tuple(failed.contains(one.name), at, one.is_far, one.backlog, one.is_leader,
+                      one.name <= joiner, one.name);
+  };
+  std::ranges::sort(all, {}, rank);
+  std::vector<std::string> names;
+  for (donor& one : all) names.push_back(std::move(one.name));
+  return names;
+}
 
 }  // namespace hauberk::engine

@@ -1,6 +1,6 @@
-#include "engine/broadcasts/tickets.hpp"
-
 #include <gtest/gtest.h>
+
+#include "engine/broadcasts/own_broadcasts.hpp"
 
 namespace hauberk::engine {
 namespace {
