@@ -185,7 +185,7 @@ class core : private net::handler {
   settings settings_;  // constant once this has started
   guard guard_{settings_};
   net::worker worker_{settings_.sockets.threads, "hauberk-work"};
-  strand strand_{settings_, worker_};
+  strand strand_{settings_, guard_, worker_};
 
   // The application's threads use these, too.
   waits waits_{settings_};
@@ -193,7 +193,7 @@ class core : private net::handler {
   delivery delivery_{settings_.delivery_entries_max, settings_.delivery_bytes_max};
   ticket_ends ticket_ends_;
   fences fences_{strand_};
-  numbers numbers_{strand_, guard_};
+  numbers numbers_{strand_};
 
   inbox inbox_;
   std::atomic<bool> awake_{true};  // a run is posted; true until `begin`, so that nothing runs before it
@@ -207,19 +207,19 @@ class core : private net::handler {
   kept_state kept_;
   founding founding_{strand_};
   certificate_files files_;
-  anchor_proposals anchors_{strand_, guard_, changes_, files_};
+  anchor_proposals anchors_{strand_, changes_, files_};
   timing_proposal timing_{strand_, changes_};
   durability_proposal durability_{strand_, changes_};
   policy_steps policy_;
   roster roster_{settings_};
-  greetings greetings_{strand_, guard_, submissions_, roster_};
+  greetings greetings_{strand_, submissions_, roster_};
 
   links links_;
   sending sending_;
   connections connections_;
   link_log link_log_{strand_, numbers_};
   reminders reminders_{strand_};
-  revocations revocations_{strand_, guard_, links_, connections_, link_log_, changes_};
+  revocations revocations_{strand_, links_, connections_, link_log_, changes_};
   matrix matrix_;
   round_trips round_trips_;
   disputes disputes_;
@@ -236,7 +236,7 @@ class core : private net::handler {
   state_copies copies_{strand_, waits_, streams_, past_.own};
   activity activity_{strand_, streams_, past_.to_replica, past_.to_file};
   self_report report_{strand_, numbers_, links_, spool_, roster_, activity_};
-  visitors visitors_{strand_, guard_, changes_, matrix_, report_, founding_, roster_, files_, greetings_};
+  visitors visitors_{strand_, changes_, matrix_, report_, founding_, roster_, files_, greetings_};
 
   std::vector<ram_disk_use> ram_disks_;  // they matter while the group is durable
   std::string obstacle_to_keeping_;      // empty at an observer

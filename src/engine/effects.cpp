@@ -127,7 +127,7 @@ void core::carry_out(replica::persist& one) {
   const bool is_done = !kept_.has_file() || one.is_awaited;
   if (kept_.has_file()) {
     kept_.keep_roster(roster_.secret(), roster_.admitted());
-    kept_.save_views(std::move(one), guard_);
+    kept_.save_views(std::move(one));
   } else {
     strand_.replica->handle_recorded(strand_.now, one.number);
   }

@@ -41,13 +41,13 @@ core::core(settings of)
                    settings_.broadcast_bytes_max.value_or(settings_.replication.payload_bytes_max),
                    pager_of(settings_)),
       kept_(strand_, std::bind_front(&core::note_recorded, this)),
-      files_(strand_, guard_, submissions_, std::bind_front(&core::use_certificates, this),
+      files_(strand_, submissions_, std::bind_front(&core::use_certificates, this),
              [this](bool are_new) { anchors_.hear_of_files(are_new); }),
-      policy_(strand_, guard_, kept_, files_,
+      policy_(strand_, kept_, files_,
               {[this] { use_policies(); }, [this] { enter_policy(); },
                [this] { return obstacle_to_durability(); }}),
       sending_(strand_, links_, [this] { wake(); }),
-      connections_(strand_, guard_, numbers_, [this](expiry_item one) { offer(std::move(one)); }),
+      connections_(strand_, numbers_, [this](expiry_item one) { offer(std::move(one)); }),
       streams_(strand_, submissions_, connections_, std::bind_front(&core::offer, this),
                [this](stream_links::stream_ptr to, const recovered_position& behind) {
                  past_.guests.serve(std::move(to), behind);

@@ -1,5 +1,5 @@
-// What the parts of an engine share on its strand: settings, mesh, replica, transport, and the time of the
-// current run. Other threads post their tasks to the strand through it.
+// What the parts of an engine share on its strand: settings, guard, mesh, replica, transport, and the time of
+// the current run. Other threads post their tasks to the strand through it.
 #pragma once
 
 #include <cstdint>
@@ -15,6 +15,7 @@
 #include "net/transport.hpp"
 #include "net/worker.hpp"
 #include "replica/replica.hpp"
+#include "engine/certificates/guard.hpp"
 
 namespace hauberk::engine {
 
@@ -22,6 +23,7 @@ struct strand {
   using task = std::function<void()>;
 
   const settings& node;
+  guard& certificates;
   net::worker& worker;
   /// Any thread: the task runs on the strand, in order with everything else that comes in.
   std::function<void(task)> post{};
@@ -59,13 +61,14 @@ struct strand {
   }
 };
 
-/// The base of the parts that go by the node's settings and work on its strand.
+/// The base of the parts that go by the node's settings and its guard, and work on its strand.
 class engine_part {
  public:
-  explicit engine_part(strand& strand) : settings_(strand.node), strand_(strand) {}
+  explicit engine_part(strand& strand) : settings_(strand.node), guard_(strand.certificates), strand_(strand) {}
 
  protected:
   const settings& settings_;
+  guard& guard_;
   strand& strand_;
 };
 

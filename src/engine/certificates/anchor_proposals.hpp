@@ -6,15 +6,14 @@
 
 #include "engine/calls/changes.hpp"
 #include "engine/certificates/certificate_files.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/strand.hpp"
 
 namespace hauberk::engine {
 
 class anchor_proposals : engine_part {
  public:
-  anchor_proposals(strand& strand, guard& guard, changes& changes, certificate_files& files)
-      : engine_part(strand), guard_(guard), changes_(changes), files_(files) {}
+  anchor_proposals(strand& strand, changes& changes, certificate_files& files)
+      : engine_part(strand), changes_(changes), files_(files) {}
 
   /// A link did not come up, or ended, since one side does not accept the other's certificate or policy.
   /// Perhaps the files that this node has by now are the ones that go with it.
@@ -32,7 +31,6 @@ class anchor_proposals : engine_part {
  private:
   void hear(const result<std::string>& answer);
 
-  guard& guard_;
   changes& changes_;
   certificate_files& files_;
 

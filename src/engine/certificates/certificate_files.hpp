@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "engine/broadcasts/submissions.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/certificates/watch.hpp"
 #include "engine/strand.hpp"
 
@@ -54,10 +53,9 @@ class certificate_files : engine_part {
  public:
   /// Both are called on the strand: `loaded` when certificates are in force that were loaded again, `looked`
   /// when the files were looked at without anybody's asking, with whether they were loaded.
-  certificate_files(strand& strand, guard& guard, const submissions& submissions,
+  certificate_files(strand& strand, const submissions& submissions,
                     std::function<void(std::uint64_t number)> loaded, std::function<void(bool)> looked)
       : engine_part(strand),
-        guard_(guard),
         submissions_(submissions),
         loaded_(std::move(loaded)),
         looked_(std::move(looked)) {}
@@ -91,7 +89,6 @@ class certificate_files : engine_part {
   void note_refused(std::int64_t begins);
   [[nodiscard]] std::unique_ptr<file_watch> make_watch(std::string seen = {});
 
-  guard& guard_;
   const submissions& submissions_;
   const std::function<void(std::uint64_t)> loaded_;
   const std::function<void(bool)> looked_;

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "engine/calls/changes.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/certificates/list_spread.hpp"
 #include "engine/links/connections.hpp"
 #include "engine/links/link_log.hpp"
@@ -18,10 +17,9 @@ namespace hauberk::engine {
 
 class revocations : engine_part {
  public:
-  revocations(strand& strand, guard& guard, const links& links, const connections& connections,
+  revocations(strand& strand, const links& links, const connections& connections,
               link_log& link_log, changes& changes)
       : engine_part(strand),
-        guard_(guard),
         links_(links),
         connections_(connections),
         link_log_(link_log),
@@ -49,7 +47,6 @@ class revocations : engine_part {
   void tell_revoked();
   void evict_revoked();
 
-  guard& guard_;
   const links& links_;
   const connections& connections_;
   link_log& link_log_;

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "engine/certificates/expiry.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/delivery/delivery.hpp"
 #include "engine/status/numbers.hpp"
 #include "engine/strand.hpp"
@@ -19,8 +18,8 @@ namespace hauberk::engine {
 class connections : engine_part {
  public:
   /// `tell` takes what the application should hear.
-  connections(strand& strand, const guard& guard, numbers& numbers, std::function<void(expiry_item)> tell)
-      : engine_part(strand), guard_(guard), numbers_(numbers), tell_(std::move(tell)) {}
+  connections(strand& strand, numbers& numbers, std::function<void(expiry_item)> tell)
+      : engine_part(strand), numbers_(numbers), tell_(std::move(tell)) {}
 
   void add(net::connection_id id) { up_.insert(id); }
   void remove(net::connection_id id) {
@@ -52,7 +51,6 @@ class connections : engine_part {
  private:
   void look();
 
-  const guard& guard_;
   numbers& numbers_;
   const std::function<void(expiry_item)> tell_;
   std::set<net::connection_id> up_;

@@ -7,7 +7,6 @@
 #include <string>
 
 #include "engine/broadcasts/submissions.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/links/roster.hpp"
 #include "engine/settings.hpp"
 #include "engine/strand.hpp"
@@ -19,9 +18,8 @@ namespace hauberk::engine {
 
 class greetings : engine_part {
  public:
-  greetings(strand& strand, const guard& guard, const submissions& submissions, const roster& roster)
+  greetings(strand& strand, const submissions& submissions, const roster& roster)
       : engine_part(strand),
-        guard_(guard),
         submissions_(submissions),
         roster_(roster),
         entry_(settings_.entry) {}
@@ -34,7 +32,6 @@ class greetings : engine_part {
  private:
   [[nodiscard]] link::face face_of(const protection& by) const;
 
-  const guard& guard_;
   const submissions& submissions_;
   const roster& roster_;
   mutable std::mutex mutex_;

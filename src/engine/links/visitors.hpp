@@ -8,7 +8,6 @@
 
 #include "engine/calls/changes.hpp"
 #include "engine/certificates/certificate_files.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/founding.hpp"
 #include "engine/inbox.hpp"
 #include "engine/links/greetings.hpp"
@@ -21,10 +20,9 @@ namespace hauberk::engine {
 
 class visitors : engine_part {
  public:
-  visitors(strand& strand, guard& guard, changes& changes, matrix& matrix, const self_report& report,
+  visitors(strand& strand, changes& changes, matrix& matrix, const self_report& report,
            const founding& start, roster& roster, certificate_files& files, const greetings& greetings)
       : engine_part(strand),
-        guard_(guard),
         changes_(changes),
         matrix_(matrix),
         report_(report),
@@ -62,7 +60,6 @@ class visitors : engine_part {
   void answer(net::connection_id id, const result<std::string>& what);
   void say(net::connection_id id, const wire::message& said);
 
-  guard& guard_;
   changes& changes_;
   matrix& matrix_;
   const self_report& report_;

@@ -224,7 +224,7 @@ void policy_steps::follow_anchors() {
                   "socket.ssl_ca here still has " +
                       (one.words.empty() ? one.fingerprint : link::printable(one.words)) +
                       ", which the group no longer trusts: remove it");
-  kept_.save_anchors(guard_);
+  kept_.save_anchors();
 }
 
 }  // namespace hauberk::engine

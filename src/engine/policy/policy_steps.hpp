@@ -11,7 +11,6 @@
 #include <string>
 
 #include "engine/certificates/certificate_files.hpp"
-#include "engine/certificates/guard.hpp"
 #include "engine/state_file/kept_state.hpp"
 #include "engine/strand.hpp"
 
@@ -32,8 +31,8 @@ class policy_steps : engine_part {
     std::function<std::string()> obstacle_to_durability;
   };
 
-  policy_steps(strand& strand, guard& guard, kept_state& kept, certificate_files& files, actions then)
-      : engine_part(strand), guard_(guard), kept_(kept), files_(files), then_(std::move(then)) {}
+  policy_steps(strand& strand, kept_state& kept, certificate_files& files, actions then)
+      : engine_part(strand), kept_(kept), files_(files), then_(std::move(then)) {}
 
   /// Before the node starts: chooses the policy that it begins with, and notes it in `who`
   /// (policy_start.cpp). Errors: what keeps it from going on with the group's.
@@ -70,7 +69,6 @@ class policy_steps : engine_part {
   void enter();
   void follow_anchors();
 
-  guard& guard_;
   kept_state& kept_;
   certificate_files& files_;
   const actions then_;

@@ -77,14 +77,14 @@ void kept_state::note_generation() {
     saved_.generation = now;
 }
 
-void kept_state::save_views(replica::persist what, const guard& by) {
+void kept_state::save_views(replica::persist what) {
   saved_.known = std::move(what.what);
   saved_.had_restored_option = settings_.is_restored;
   saved_.had_force_option = settings_.has_force_option;
   saved_.history_file = history_file_;
   note_generation();
   forget_departure();
-  keep_anchors(by);
+  keep_anchors();
   newest_ = what.number;
   writes_.push_back({newest_, net::transport::now()});
   if (what.is_awaited)
@@ -141,16 +141,16 @@ bool kept_state::is_stuck(base::duration patience) {
   return is_second;
 }
 
-void kept_state::keep_anchors(const guard& by) {
-  saved_.anchors = by.anchors();
-  saved_.dropped = by.dropped_anchors();
+void kept_state::keep_anchors() {
+  saved_.anchors = guard_.anchors();
+  saved_.dropped = guard_.dropped_anchors();
   for (auto* all : {&saved_.anchors, &saved_.dropped})
     for (base::anchor_id& one : *all) one.words.clear();
 }
 
-void kept_state::save_anchors(const guard& by) {
+void kept_state::save_anchors() {
   const auto before = std::pair(saved_.anchors, saved_.dropped);
-  keep_anchors(by);
+  keep_anchors();
   if (file_ && before != std::pair(saved_.anchors, saved_.dropped)) save_soon();
 }
 

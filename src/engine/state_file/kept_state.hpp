@@ -11,7 +11,6 @@
 #include <string>
 #include <utility>
 
-#include "engine/certificates/guard.hpp"
 #include "engine/state_file/state_file.hpp"
 #include "engine/strand.hpp"
 
@@ -59,10 +58,10 @@ class kept_state : engine_part {
     saved_.secret = std::move(secret);
     saved_.roster = std::move(roster);
   }
-  /// With what `by` knows of trust anchors. `recorded` tells when: from here, where that is awaited.
-  void save_views(replica::persist what, const guard& by);
+  /// With what the guard knows of trust anchors. `recorded` tells when: from here, where that is awaited.
+  void save_views(replica::persist what);
   /// The trust anchors alone, where they have changed.
-  void save_anchors(const guard& by);
+  void save_anchors();
   /// Sets `saved_state::keeps_position`.
   void save_keeps_position();
   /// A clean leave with all up to `delivered`: on the disk when this returns. Errors: bad_file.
@@ -85,7 +84,7 @@ class kept_state : engine_part {
   };
   void forget_departure();
   void note_generation();
-  void keep_anchors(const guard& by);
+  void keep_anchors();
   /// Of several that wait the newest alone is written: each says all that those before it say.
   void save_soon();
   /// On the disk when this returns. Errors: see `state_file::save`.

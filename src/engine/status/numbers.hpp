@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "engine/certificates/guard.hpp"
 #include "engine/status/latest.hpp"
 #include "engine/status/matrix.hpp"
 #include "engine/strand.hpp"
@@ -43,7 +42,7 @@ struct snapshot {
 
 class numbers : engine_part {
  public:
-  numbers(strand& strand, const guard& guard) : engine_part(strand), guard_(guard) {}
+  using engine_part::engine_part;
 
   // Any thread. These never wait for another thread: monitors call them, and some give up soon.
 
@@ -77,7 +76,6 @@ class numbers : engine_part {
   void count_waiting(const replica::status& before);
   void tell_awaited();
 
-  const guard& guard_;
   latest<snapshot> published_;
   latest<link_knowledge_ptr> links_{std::make_shared<const link_knowledge>()};
   latest<replica::view_ptr> view_;
