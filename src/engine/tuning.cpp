@@ -6,16 +6,12 @@
 #include "wire/compress.hpp"
 
 namespace hauberk::engine {
-namespace {
-
-constexpr std::uint32_t chunk_bytes_least = 64U << 10U;
-
-}  // namespace
 
 // Leases rest on the suspect timeout. While another one is prepared a member believes to be primary by the
 // shorter of the two, and waits with a removal by the longer; all do so before one of them goes by the new
 // one alone, since that is what they prove.
 replica::settings core::replication() const {
+constexpr std::uint32_t chunk_bytes_least = 64U << 10U;
   const auto has = guard_.both();
   const group_timing& now = has.now->timing;
   const group_timing& next = has.prepared != nullptr ? has.prepared->timing : now;

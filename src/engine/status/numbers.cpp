@@ -2,11 +2,6 @@
 #include "engine/status/numbers.hpp"
 
 namespace hauberk::engine {
-namespace {
-
-constexpr auto awaited_words_gap = std::chrono::seconds(10);
-
-}  // namespace
 
 void numbers::look() {
   const replica::status before = std::exchange(count.group, strand_.replica->current());
@@ -55,6 +50,7 @@ void numbers::count_waiting(const replica::status& before) {
 // For whose application all wait, in words; not with every stumble. One wait is ordinary, as for a joiner.
 // It is a warning if it lasts, or comes again.
 void numbers::tell_awaited() {
+constexpr auto awaited_words_gap = std::chrono::seconds(10);
   const uuid& whom = count.group.waits_for;
   if (whom.is_nil() || whom == awaited_ || strand_.now < awaited_told_at_ + awaited_words_gap) {
     if (whom.is_nil()) awaited_ = {};
