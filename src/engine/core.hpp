@@ -114,8 +114,6 @@ class core : private net::handler {
   /// This run has only moved commits on so far, and the replica needs no more than that.
   [[nodiscard]] bool is_calm() const { return housekeeping_.is_short_run() && strand_.replica->is_calm(); }
   void keep_house();
-  [[nodiscard]] base::time_point next_housekeeping() const;
-  void handle_time();
   void name_members();
   void note_address(replica::join& asks) const;
   void tell_links();
@@ -135,19 +133,18 @@ class core : private net::handler {
   void carry_out(mesh::close_link& one);
   void carry_out(mesh::peer_up& one);
   void carry_out(mesh::peer_down& one);
-  void carry_out(mesh::peer_refused& one);
+  void carry_out(mesh::peer_refused& one) { strand_.replica->handle_refused(strand_.now, one.process); }
   void carry_out(mesh::tell& one);
   void carry_out(replica::send& one) { sending_.send(one); }
   void carry_out(replica::drop_link& one);
   void carry_out(replica::forget_peer& one);
   void carry_out(replica::persist& one);
   void note_recorded(std::uint64_t number, base::duration took, const result<void>& how);
-  void carry_out(replica::apply_policy& one);
+  void carry_out(replica::apply_policy& one) { policy_.follow(std::move(one.what)); }
   void carry_out(replica::bring_history& one);
   void carry_out(replica::label_file& one) { past_.own.relabel(one); }
   void carry_out(replica::copy_file& one);
   void carry_out(replica::page_out& one);
-  void fill_gap(const recovered_position& behind);
   /// Why this node cannot be a member of a durable group; empty if it can.
   [[nodiscard]] std::string obstacle_to_durability() const;
   /// Nothing is in the way of durability, and the history file works if this node needs one.
@@ -166,7 +163,7 @@ class core : private net::handler {
   void deliver(replica::message_run& run);
   void deliver(replica::filler_event& one);
   void deliver(replica::outcome_event& one);
-  void deliver(replica::fence_event& one);
+  void deliver(replica::fence_event& one) { fences_.answer(one.id, one.position); }
   void deliver(replica::change_event& one);
   void deliver(replica::farewell_event& one);
   void learn_names(const replica::seat_id& sender);

@@ -19,19 +19,16 @@ void core::advance() {
     past_.to_replica.advance();
     past_.to_file.advance();
   }
-  if (!past_.to_replica.is_under_way())
-    if (const auto behind = past_.own.take_gap()) fill_gap(*behind);
+  if (const auto gap = past_.to_replica.is_under_way() ? std::nullopt : past_.own.take_gap()) {
+    const std::string& from = past_.own.copied_from();
+    from.empty() ? past_.to_file.begin(*gap, *gap, nullptr, strand_.replica->current().leader)
+                 : past_.to_file.begin_copy(*gap, from);
+  }
   if (past_.to_replica.is_under_way() || past_.to_file.is_under_way()) housekeeping_.note_news();
   strand_.replica->flush(strand_.now);
   do drain_replica();
   while (!housekeeping_.is_short_run() && drain_mesh());
   sending_.send_queued();  // before the events: the others wait for this
-}
-
-void core::fill_gap(const recovered_position& behind) {
-  const std::string& from = past_.own.copied_from();
-  from.empty() ? past_.to_file.begin(behind, behind, nullptr, strand_.replica->current().leader)
-               : past_.to_file.begin_copy(behind, from);
 }
 
 bool core::drain_mesh() {
@@ -85,8 +82,6 @@ void core::carry_out(mesh::peer_down& one) {
   past_.own.hurry();
   strand_.replica->handle_link_down(strand_.now, one.process);
 }
-
-void core::carry_out(mesh::peer_refused& one) { strand_.replica->handle_refused(strand_.now, one.process); }
 
 void core::carry_out(mesh::tell& one) {
   one.what.roster = roster_.to_tell();
@@ -171,7 +166,5 @@ void core::carry_out(replica::bring_history& one) {
 void core::carry_out(replica::copy_file& one) {
   if (!past_.to_replica.is_under_way()) past_.own.begin_copy(one);
 }
-
-void core::carry_out(replica::apply_policy& one) { policy_.follow(std::move(one.what)); }
 
 }  // namespace hauberk::engine

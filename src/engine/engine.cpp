@@ -178,16 +178,12 @@ result<std::string> engine::change_policy(const wish& wanted, bool is_trial,
 result<void> engine::reload(std::chrono::milliseconds timeout) {
   const auto loaded = files_.load(true);
   if (!loaded) return loaded.error();
-  return loaded->proposal.empty() ? result<void>() : propose_anchors(*loaded, timeout);
-}
-
-// Other anchors than the group's are on file.
-result<void> engine::propose_anchors(const guard::reloaded& loaded, std::chrono::milliseconds timeout) {
+  if (loaded->proposal.empty()) return {};
   settings_.log(
       base::level::info,
       "socket.ssl_ca has other trust anchors than the group: this node proposes them to the group" +
-          (loaded.now != nullptr ? std::string()
-                                 : "; until then the old certificates stay in force: " + loaded.obstacle));
+          (loaded->now != nullptr ? std::string()
+                                 : "; until then the old certificates stay in force: " + loaded->obstacle));
   const auto answer = change_policy({{"socket.ssl_anchors", "file"}}, false, timeout);
   if (answer) return {};
   if (answer.error().code == errc::timed_out) return answer.error();  // it may still come: the log will tell
@@ -259,14 +255,14 @@ result<void> engine::save_left_out(position_t first, position_t last) {
 }
 
 result<void> engine::report_problem(std::string text) {
-  return post([this, text = std::move(text)] { report_.note_problem(text); });
+  return post([this, text = std::move(text)] { report_.problem = text; });
 }
 
 result<void> engine::report_task(std::string_view text, bool is_finished) {
   // A statement can have megabytes, and no more than this is ever sent.
   const wire::task_report made{.text = std::string(text.substr(0, base::limits::reason_bytes_max)),
                                .is_finished = is_finished && !text.empty()};
-  return post([this, made] { report_.note_task(made); });
+  return post([this, made] { report_.task = made; });
 }
 
 snapshot engine::counted() const {

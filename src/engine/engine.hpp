@@ -167,8 +167,6 @@ class engine final : core {
   /// For the strand. Errors: closed.
   result<void> post(task one);
   void give_up_leaving();
-  [[nodiscard]] result<void> propose_anchors(const guard::reloaded& loaded,
-                                             std::chrono::milliseconds timeout);
 
   std::atomic<bool> keeps_position_{false};
   std::optional<std::stop_callback<std::function<void()>>> on_stop_;  // ends all waits

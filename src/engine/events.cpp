@@ -1,5 +1,4 @@
 // Passes the replica's events to the application and to calls that wait for an answer.
-#include <functional>
 #include <utility>
 
 #include "base/format.hpp"
@@ -13,9 +12,8 @@ std::string names_of(const std::vector<replica::member>& members) {
   return base::join(members, ", ", &replica::member::name);
 }
 
-// Who left, why as far as it can be known here, and what to do. `is_linked`: there is a link with that
-// process.
-std::string describe(const replica::view_event& event, const std::function<bool(const uuid&)>& is_linked) {
+// Who left, why as far as it can be known here, and what to do.
+std::string describe(const replica::view_event& event, const links& linked) {
   const replica::view& what = *event.what;
   std::string text = "view " + std::to_string(what.number) + " of " + to_string(what.history) + ", epoch " +
                      std::to_string(event.epoch) + ", from position " + std::to_string(event.position) +
@@ -29,7 +27,7 @@ std::string describe(const replica::view_event& event, const std::function<bool(
   for (const replica::member& one : what.lost)
     text +=
         "; lost: " + one.name +
-        (is_linked(one.seat.process)
+        (linked.connection_of(one.seat.process)
              ? " (connected, but silent for too long: frozen or overloaded, or the network fails; it comes "
                "back by itself if it still runs)"
              : " (its connection ended: it crashed, was killed, cut off or refused; start it if it does not "
@@ -95,12 +93,11 @@ void core::deliver(replica::view_event& one) {
   kept_.note_view(one.position);
   delivery_.learn(*one.what);
   connections_.look_soon();  // the quorum rests on other certificates now
-  const auto is_linked = [this](const uuid& process) { return links_.connection_of(process).has_value(); };
   const replica::view& now = *one.what;  // one that changes only weights or keepers reads like the last
   const bool is_news =
       one.resumed || now.joined.size() + now.left.size() + now.lost.size() + now.evicted.size() != 0;
   const base::level of_primary = is_news ? base::level::info : base::level::debug;
-  settings_.log(one.primary ? of_primary : base::level::warning, describe(one, is_linked),
+  settings_.log(one.primary ? of_primary : base::level::warning, describe(one, links_),
                 {{"view", std::to_string(one.what->number)},
                  {"members", names_of(one.what->members)},
                  {"primary", one.primary ? "yes" : "no"},
@@ -186,8 +183,6 @@ void core::deliver(replica::policy_event& one) {
       text, {{"policy", std::to_string(what.number)}, {"position", std::to_string(one.position)}});
   delivery_.stage(std::move(one));
 }
-
-void core::deliver(replica::fence_event& one) { fences_.answer(one.id, one.position); }
 
 void core::deliver(replica::change_event& one) {
   numbers_.count.group.leader = strand_.replica->current().leader;

@@ -27,6 +27,7 @@ struct link_written {
   net::connection_id id = 0;
   std::size_t bulk_bytes = 0;
 };
+
 /// What a part of the engine has to do, and nobody else need know.
 using task = std::function<void()>;
 

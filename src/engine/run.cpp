@@ -120,7 +120,23 @@ void core::run() {
 }
 
 void core::keep_house() {
-  handle_time();
+  founding_.handle_time();
+  connections_.handle_time();
+  reminders_.handle_time(past_.to_replica.is_under_way());
+  activity_.handle_time();
+  files_.handle_time();
+  revocations_.handle_time();
+  past_.own.warn_if_slow(2 * tuned_.suspect_timeout);
+  past_.guests.handle_time();
+  past_.to_replica.handle_time();
+  past_.to_file.handle_time();
+  if (const auto patience = disk_patience(tuned_); kept_.is_stuck(patience))
+    note_recorded(0, patience,
+                  error(errc::bad_file, "the state file " + kept_.path() +
+                                            " cannot be written for too long: check its disk"));
+  if (strand_.now >= strand_.mesh->next_deadline()) strand_.mesh->handle_time(strand_.now);
+  if (strand_.now >= strand_.replica->next_deadline()) strand_.replica->handle_time(strand_.now);
+
   if (roster_.has_news(strand_.now)) strand_.mesh->tell_all();
   policy_.prove();
   anchors_.ask();
@@ -136,11 +152,8 @@ void core::handle(link_up& one) {
   guard_.note_names(one.peer.peer.anchors);
   if (one.peer.material < strand_.material)
     strand_.transport->review(one.id);  // begun before a reload, and missed by its review
-  if (strand_.is_out) {
-    strand_.transport->close(one.id, error(errc::closed, "node " + settings_.name + " has left the group"));
-    return;
-  }
-  if (one.dialled) founding_.note_up(one.id & ~mesh::id_of_dial(0));
+  if (strand_.is_out) return strand_.transport->close(one.id, error(errc::closed, "node " + settings_.name + " has left the group"));
+  if (one.dialled) founding_.note_up(streams::token_of(one.id));
   roster_.add(one.peer.peer, one.remote, one.peer.certificate);
   matrix_.add(one.id, told_of(one.peer), one.peer.certificate);
   if (one.peer.certificate)
@@ -164,8 +177,7 @@ void core::name_members() {
 }
 
 void core::handle(link_messages& one) {
-  if (strand_.is_out) return;
-  if (visitors_.hear(one.id, one.batch)) return;
+  if (strand_.is_out || visitors_.hear(one.id, one.batch)) return;
   auto process = links_.process_of(one.id);
   for (wire::message& message : one.batch) {
     if (const auto* told = std::get_if<mesh::peers>(&message)) {
@@ -279,25 +291,6 @@ void core::handle_dial_failed(std::uint64_t dial, net::dial_failure why, const s
   strand_.mesh->handle_dial_failed(strand_.now, dial, kind, text);
 }
 
-void core::handle_time() {
-  founding_.handle_time();
-  connections_.handle_time();
-  reminders_.handle_time(past_.to_replica.is_under_way());
-  activity_.handle_time();
-  files_.handle_time();
-  revocations_.handle_time();
-  past_.own.warn_if_slow(2 * tuned_.suspect_timeout);
-  past_.guests.handle_time();
-  past_.to_replica.handle_time();
-  past_.to_file.handle_time();
-  if (const auto patience = disk_patience(tuned_); kept_.is_stuck(patience))
-    note_recorded(0, patience,
-                  error(errc::bad_file, "the state file " + kept_.path() +
-                                            " cannot be written for too long: check its disk"));
-  if (strand_.now >= strand_.mesh->next_deadline()) strand_.mesh->handle_time(strand_.now);
-  if (strand_.now >= strand_.replica->next_deadline()) strand_.replica->handle_time(strand_.now);
-}
-
 void core::give_up(errc reason, const std::string& why) {
   if (strand_.is_out) return;
   end_stay({reason, why});
@@ -377,19 +370,15 @@ void core::publish_state() {
   }
 }
 
-base::time_point core::next_housekeeping() const {
-  return std::min({strand_.mesh->next_deadline(), connections_.next_deadline(), files_.next_deadline(),
-                   revocations_.next_deadline(), anchors_.next_deadline(), timing_.next_deadline(),
-                   durability_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(),
-                   disputes_.next_deadline(), reminders_.next_deadline(), past_.to_replica.next_deadline(),
-                   past_.to_file.next_deadline(), kept_.looks_at(disk_patience(tuned_))});
-}
-
 // An alarm that goes off early does no harm, so it is only ever moved forward: at full load that saves a
 // system call for each run.
 void core::set_alarm() {
   if (strand_.is_out) return;
-  if (!housekeeping_.is_short_run()) housekeeping_.deadline = next_housekeeping();
+  if (!housekeeping_.is_short_run()) housekeeping_.deadline = std::min({strand_.mesh->next_deadline(), connections_.next_deadline(), files_.next_deadline(),
+                   revocations_.next_deadline(), anchors_.next_deadline(), timing_.next_deadline(),
+                   durability_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(),
+                   disputes_.next_deadline(), reminders_.next_deadline(), past_.to_replica.next_deadline(),
+                   past_.to_file.next_deadline(), kept_.looks_at(disk_patience(tuned_))});
   const base::time_point next =
       std::min({strand_.replica->next_deadline(), housekeeping_.deadline, past_.own.next_care(),
                 past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline()});

@@ -16,12 +16,11 @@
 #include "net/worker.hpp"
 #include "replica/replica.hpp"
 #include "engine/certificates/guard.hpp"
+#include "engine/inbox.hpp"
 
 namespace hauberk::engine {
 
 struct strand {
-  using task = std::function<void()>;
-
   const settings& node;
   guard& certificates;
   net::worker& worker;

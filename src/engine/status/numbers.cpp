@@ -5,7 +5,16 @@ namespace hauberk::engine {
 
 void numbers::look() {
   const replica::status before = std::exchange(count.group, strand_.replica->current());
-  count_waiting(before);
+  const replica::status& now = count.group;
+  if (before.is_throttled) count.throttled_time += strand_.now - looked_at_;
+  looked_at_ = strand_.now;
+  if (now.is_throttled && !before.is_throttled) ++count.throttled_times;
+  if (now.waits_for != before.waits_for) {
+  if (now.waits_for == settings_.meshing.self) ++count.awaited_times;
+  const auto view = strand_.replica->newest_view();
+  const replica::member* who = view ? view->find_process(now.waits_for) : nullptr;
+  count.waits_for = who == nullptr ? "" : who->name;
+}
   tell_awaited();
 }
 
@@ -33,18 +42,6 @@ std::optional<std::uint8_t> numbers::own_weight() const {
   const replica::view_ptr view = strand_.replica->current_view();
   const replica::member* me = view ? view->find_process(settings_.meshing.self) : nullptr;
   return me != nullptr ? std::optional(me->weight_wanted) : std::nullopt;
-}
-
-void numbers::count_waiting(const replica::status& before) {
-  const replica::status& now = count.group;
-  if (before.is_throttled) count.throttled_time += strand_.now - looked_at_;
-  looked_at_ = strand_.now;
-  if (now.is_throttled && !before.is_throttled) ++count.throttled_times;
-  if (now.waits_for == before.waits_for) return;
-  if (now.waits_for == settings_.meshing.self) ++count.awaited_times;
-  const auto view = strand_.replica->newest_view();
-  const replica::member* who = view ? view->find_process(now.waits_for) : nullptr;
-  count.waits_for = who == nullptr ? "" : who->name;
 }
 
 // For whose application all wait, in words; not with every stumble. One wait is ordinary, as for a joiner.

@@ -73,7 +73,6 @@ class numbers : engine_part {
 
  private:
   [[nodiscard]] std::optional<std::uint8_t> own_weight() const;
-  void count_waiting(const replica::status& before);
   void tell_awaited();
 
   latest<snapshot> published_;

@@ -51,8 +51,8 @@ wire::node_report self_report::make() const {
   report.throttled_ns = static_cast<std::uint64_t>(std::chrono::nanoseconds(counted.throttled_time).count());
   report.anchors_end = counted.anchors_end;
   report.is_desynced = spool_.is_desynced();
-  report.problem = problem_.empty() ? risk_ : problem_;
-  report.task = task_;
+  report.problem = problem.empty() ? risk_ : problem;
+  report.task = task;
   report.activity = activity_.words();
   report.is_open = roster_.is_open();
   const replica::status& status = counted.group;

@@ -29,14 +29,13 @@ class self_report : engine_part {
 
   /// Remembers the changes of a view that is delivered now.
   void note(const replica::view_event& event);
-  /// See `group::report_problem`.
-  void note_problem(const std::string& text) { problem_ = text; }
   /// A problem that the library itself has found, shown while the application reports none. False if it is
   /// known.
   bool note_risk(const std::string& text) { return std::exchange(risk_, text) != text; }
-  /// See `group::report_task`.
-  void note_task(const wire::task_report& task) { task_ = task; }
   [[nodiscard]] wire::node_report make() const;
+
+  std::string problem;  ///< see `group::report_problem`
+  wire::task_report task;  ///< see `group::report_task`
 
  private:
   const numbers& numbers_;
@@ -46,8 +45,7 @@ class self_report : engine_part {
   const activity& activity_;
   std::deque<wire::membership_change> changes_;
   replica::view_ptr last_view_;  ///< that was noted
-  std::string problem_, risk_;
-  wire::task_report task_;
+  std::string risk_;
 };
 
 }  // namespace hauberk::engine
