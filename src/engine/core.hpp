@@ -216,7 +216,7 @@ class core : private net::handler {
   connections connections_;
   link_log link_log_{strand_, numbers_};
   reminders reminders_{strand_};
-  revocations revocations_{strand_, links_, connections_, link_log_, changes_};
+  revocations revocations_{strand_, links_, connections_.certificates(), link_log_, changes_};
   matrix matrix_;
   round_trips round_trips_;
   disputes disputes_;

@@ -69,7 +69,7 @@ void core::carry_out(mesh::peer_up& one) {
   const auto segment = strand_.mesh->segment_of(one.process);
   links_.add(one.process, one.id, segment != settings_.replication.segment);
   matrix_.use(one.process, one.id);
-  if (connections_.is_encrypted(one.id)) revocations_.handle_up(one.id, one.name);
+  if (connections_.certificates().knows(one.id)) revocations_.handle_up(one.id, one.name);
   strand_.replica->handle_link_up(strand_.now, one.process, std::move(one.name), segment);
 }
 

@@ -146,10 +146,11 @@ result<std::uint64_t> submissions::queue(std::span<base::buffer> made, reservati
   const std::lock_guard hold(mutex_);
   if (closed_.load(std::memory_order_relaxed)) return left_group();
   if (has_too_many()) return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
+  const std::uint64_t first = messages_.load(std::memory_order_relaxed) + 1;
   if (note) {  // nothing may fail behind it
     const std::size_t size = waiting_.size() + made.size();
     if (size > waiting_.capacity()) waiting_.reserve(std::max(size, 2 * waiting_.capacity()));
-    note(next_ticket_);
+    note(first);
   }
   if (made.size() == 1) {
     waiting_.push_back(std::move(made.front()));
@@ -158,9 +159,7 @@ result<std::uint64_t> submissions::queue(std::span<base::buffer> made, reservati
                     std::make_move_iterator(made.end()));
   }
   const std::uint64_t bytes = std::exchange(reserved.bytes, 0);
-  const std::uint64_t first = next_ticket_;
-  next_ticket_ += made.size();
-  messages_.store(messages_.load(std::memory_order_relaxed) + made.size(), std::memory_order_relaxed);
+  messages_.store(first - 1 + made.size(), std::memory_order_relaxed);
   bytes_.store(bytes_.load(std::memory_order_relaxed) + bytes, std::memory_order_relaxed);
   waiting_bytes_ += bytes;
   return first;
@@ -239,12 +238,6 @@ void submissions::add(call one) {
   wake_waiters();
 }
 
-void submissions::call_when_writable(std::uint64_t bytes, std::function<void()> then) {
-  add({bytes, std::move(then)});
-}
-
-void submissions::call_when_quorum(std::function<void()> then) { add({std::nullopt, std::move(then)}); }
-
 result<void> submissions::wait_quorum(std::chrono::milliseconds timeout) {
   std::unique_lock hold(waiters_mutex_);
   waiters_.fetch_add(1);
@@ -314,9 +307,9 @@ submissions::batch submissions::take() {
   const std::lock_guard hold(mutex_);
   if (waiting_.empty()) return taken;
   taken.payloads.swap(waiting_);
-  taken.first_ticket = next_ticket_ - taken.payloads.size();
+  taken_ = messages_.load(std::memory_order_relaxed);
+  taken.first_ticket = taken_ + 1 - taken.payloads.size();
   taken.bytes = std::exchange(waiting_bytes_, 0);
-  taken_ = next_ticket_ - 1;
   return taken;
 }
 

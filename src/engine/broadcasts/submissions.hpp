@@ -14,6 +14,7 @@
 #include <span>
 #include <string>
 #include <vector>
+#include <utility>
 
 #include "base/bytes.hpp"
 #include "base/pager.hpp"
@@ -50,9 +51,9 @@ class submissions {
   /// Until a broadcast would not be refused for the lack of a quorum.
   result<void> wait_quorum(std::chrono::milliseconds timeout);
   /// Calls `then` once, when `wait_writable` would not wait.
-  void call_when_writable(std::uint64_t bytes, std::function<void()> then);
+  void call_when_writable(std::uint64_t bytes, std::function<void()> then) { add({bytes, std::move(then)}); }
   /// The same for `wait_quorum`.
-  void call_when_quorum(std::function<void()> then);
+  void call_when_quorum(std::function<void()> then) { add({std::nullopt, std::move(then)}); }
 
   [[nodiscard]] std::uint64_t in_flight_bytes() const { return in_flight_.load(std::memory_order_relaxed); }
   [[nodiscard]] std::uint64_t window_bytes() const { return window_bytes_.load(); }
@@ -143,7 +144,6 @@ class submissions {
   mutable std::mutex mutex_;  // guards what waits; held for a push, never while copying
   std::vector<base::buffer> waiting_;
   std::uint64_t waiting_bytes_ = 0;
-  std::uint64_t next_ticket_ = 1;
   std::atomic<std::uint64_t> messages_{0}, bytes_{0};  // accepted; written under the mutex
   std::atomic<std::uint64_t> ended_{0};                // of these messages, as the strand has told
 

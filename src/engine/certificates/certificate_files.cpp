@@ -15,22 +15,19 @@ result<guard::reloaded> certificate_files::load(bool is_asked) {
   if (submissions_.is_closed()) return error(errc::closed, "the group was left: join again");
   std::string look = state_of(guard_.files());
   auto loaded = guard_.reload(is_asked);
-  bool is_news = true;
-  if (loaded) {
-    record_.note_loaded(std::move(look));
-  } else {
+  if (!loaded) {
     const tls::settings from = guard_.in_force().security;
     const std::int64_t begins = tls::next_begin({from.cert_file, from.ca_file}, std::time(nullptr));
-    is_news = record_.note_failed(loaded.error().text, is_asked);
+    const bool is_news = record_.note_failed(loaded.error().text, is_asked);
     strand_.post([this, begins] { note_refused(begins); });
-  }
-  if (is_news) ++(loaded ? loads_ : failures_);
-  if (!loaded) {
+    if (is_news) ++failures_;
     settings_.log(is_news ? base::level::error : base::level::debug,
                   "certificates were not loaded again, the old ones stay in force: " + loaded.error().text +
                       " (tried again each minute)");
     return loaded.error();
   }
+  record_.note_loaded(std::move(look));
+  ++loads_;
   if (loaded->now != nullptr) {
     const std::uint64_t number = loaded->now->number;
     settings_.log(base::level::info, "certificates were loaded again, as number " + std::to_string(number) +

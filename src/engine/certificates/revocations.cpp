@@ -32,15 +32,11 @@ bool revocations::hear(net::connection_id id, const wire::message& said) {
   } else if (const auto list = spread_.handle_answer(id, *answer); !list) {
     strand_.transport->close(id, error(errc::bad_certificate, list.error().text));
   } else if (*list) {
-    judge(id, **list);
+    strand_.work_beside([this, der = **list, teller = spread_.name_of(id)] { return guard_.learn(der, teller); },
+                      [this, id](const guard::judged_list& what) { hear_judged(id, what); });
   }
   say();
   return true;
-}
-
-void revocations::judge(net::connection_id id, const base::buffer& list) {
-  strand_.work_beside([this, list, teller = spread_.name_of(id)] { return guard_.learn(list, teller); },
-                      [this, id](const guard::judged_list& what) { hear_judged(id, what); });
 }
 
 // What is known may have come into force a moment ago, by a reload that the strand hears of later.
@@ -120,7 +116,7 @@ void revocations::evict_revoked() {
   const auto in_force = guard_.current();
   if (!view || !in_force->security || !in_force->security->has_local_list()) return;
   const auto is_revoked = [&](const tls::certificate& one) { return in_force->security->is_revoked(one); };
-  for (const std::string& name : connections_.names_of(is_revoked)) {
+  for (const std::string& name : certificates_.names_of(is_revoked)) {
     const replica::member* const revoked = view->find_name(name);
     if (revoked != nullptr)
       changes_.ask(replica::eviction{revoked->seat, name, "its certificate is revoked"}, {});
@@ -135,7 +131,7 @@ void revocations::tell_revoked() {
   std::vector<std::string> names;
   unsigned left = 0, total = 0;
   const auto view = strand_.replica->current_view();
-  const auto known = connections_.names_of([&](const tls::certificate& one) { return by.is_revoked(one); });
+  const auto known = certificates_.names_of([&](const tls::certificate& one) { return by.is_revoked(one); });
   const bool is_self = by.is_revoked(by.own());
   if (is_self)
     settings_.log(

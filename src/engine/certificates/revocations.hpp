@@ -8,7 +8,7 @@
 
 #include "engine/calls/changes.hpp"
 #include "engine/certificates/list_spread.hpp"
-#include "engine/links/connections.hpp"
+#include "engine/certificates/expiry.hpp"
 #include "engine/links/link_log.hpp"
 #include "engine/links/links.hpp"
 #include "engine/strand.hpp"
@@ -17,11 +17,11 @@ namespace hauberk::engine {
 
 class revocations : engine_part {
  public:
-  revocations(strand& strand, const links& links, const connections& connections,
+  revocations(strand& strand, const links& links, const expiry& certificates,
               link_log& link_log, changes& changes)
       : engine_part(strand),
         links_(links),
-        connections_(connections),
+        certificates_(certificates),
         link_log_(link_log),
         changes_(changes) {}
 
@@ -40,7 +40,6 @@ class revocations : engine_part {
   [[nodiscard]] bool is_review_due() const { return review_at_ != base::never; }
 
  private:
-  void judge(net::connection_id id, const base::buffer& list);
   void hear_judged(net::connection_id from, const guard::judged_list& what);
   result<void> tell_spread(net::connection_id from, const guard::judged_list& what);
   void say();
@@ -48,7 +47,7 @@ class revocations : engine_part {
   void evict_revoked();
 
   const links& links_;
-  const connections& connections_;
+  const expiry& certificates_;
   link_log& link_log_;
   changes& changes_;
 

@@ -42,7 +42,6 @@ class member_source final : public past_source, public std::enable_shared_from_t
 
  private:
   portion take();
-  void parse(portion& into);
 
   net::worker& worker_;
   const stream_links::stream_ptr stream_;
@@ -62,20 +61,16 @@ past_source::portion member_source::take() {
     }
     made.is_last = *count == 0;
     reader_.filled(*count);
-    parse(made);
+    for (;;) {
+      auto record = reader_.next();
+      if (!record) made.why = record.error();
+      if (!record || !*record) break;
+      made.records.push_back(std::move(**record));
+    }
     if (*count < space.size()) break;
     bytes += *count;
   }
   return made;
-}
-
-void member_source::parse(portion& into) {
-  for (;;) {
-    auto record = reader_.next();
-    if (!record) into.why = record.error();
-    if (!record || !*record) return;
-    into.records.push_back(std::move(**record));
-  }
 }
 
 }  // namespace
@@ -244,16 +239,14 @@ void history_transfer::read_more() {
   is_reading_ = true;
   heard_at_ = strand_.now;
   source_->read([this, turn = turn_](past_source::portion what) {
-    strand_.post([this, turn, what = std::move(what)]() mutable { hear(turn, std::move(what)); });
-  });
-}
-
-void history_transfer::hear(std::uint64_t turn, past_source::portion what) {
+    strand_.post([this, turn, what = std::move(what)]() mutable {
   if (turn != turn_ || strand_.is_out) return;
   is_reading_ = false;
   std::ranges::move(what.records, std::back_inserter(came_));
   is_last_ = what.is_last;
   why_ = std::move(what.why);  // the run that this is part of hands over what came before that
+});
+  });
 }
 
 void history_transfer::advance() {

@@ -49,7 +49,6 @@ class history_transfer : engine_part {
   [[nodiscard]] bool waits_for_others();
   void ask_next();
   void hear(past_source_ptr answer);
-  void hear(std::uint64_t turn, past_source::portion what);
   void use(past_source_ptr source);
   /// The source has not said that its history goes on from `at_`, so it brings only what lies before.
   [[nodiscard]] bool is_for_file_only() const;

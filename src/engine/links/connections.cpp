@@ -10,7 +10,8 @@ void connections::close_all(const error& why) {
 }
 
 // Certificates live by the calendar, everything else here by boot time.
-void connections::look() {
+void connections::handle_time() {
+  if (strand_.now < next_look_) return;
   constexpr auto looks_every = std::chrono::minutes(1);
   next_look_ = strand_.now + looks_every;
   const std::int64_t today = std::time(nullptr);

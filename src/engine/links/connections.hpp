@@ -6,7 +6,6 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "engine/certificates/expiry.hpp"
 #include "engine/delivery/delivery.hpp"
@@ -31,26 +30,17 @@ class connections : engine_part {
     expiry_.add(id, std::move(name), std::move(shown));
     look_soon();
   }
-  [[nodiscard]] bool is_encrypted(net::connection_id id) const { return expiry_.knows(id); }
-  /// See `expiry::names_of`.
-  [[nodiscard]] std::vector<std::string> names_of(
-      const std::function<bool(const tls::certificate&)>& is_such) const {
-    return expiry_.names_of(is_such);
-  }
+  [[nodiscard]] const expiry& certificates() const { return expiry_; }
   void close_all(const error& why);
 
   /// Certificates or members are others.
   void look_soon() {
     if (guard_.current()->security) next_look_ = strand_.now;
   }
-  void handle_time() {
-    if (strand_.now >= next_look_) look();
-  }
+  void handle_time();
   [[nodiscard]] base::time_point next_deadline() const { return next_look_; }
 
  private:
-  void look();
-
   numbers& numbers_;
   const std::function<void(expiry_item)> tell_;
   std::set<net::connection_id> up_;

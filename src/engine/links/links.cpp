@@ -7,17 +7,9 @@
 
 namespace hauberk::engine {
 
-links::peer* links::find(const uuid& process) {
-  const auto at = std::ranges::find(peers_, process, &peer::process);
-  return at == peers_.end() ? nullptr : &*at;
-}
-
 void links::add(const uuid& process, net::connection_id id, bool is_far) {
-  HAUBERK_ASSERT(find(process) == nullptr, "one active link a process");
-  peer& made = peers_.emplace_back();
-  made.process = process;
-  made.id = id;
-  made.is_far = is_far;
+  HAUBERK_ASSERT(!connection_of(process), "one active link a process");
+  peers_.push_back({.process = process, .id = id, .is_far = is_far});
 }
 
 void links::remove(const uuid& process) {
@@ -42,8 +34,8 @@ std::uint64_t links::sent_bytes(const uuid& process) const {
 void links::queue(const uuid& process, const std::shared_ptr<const wire::encoded>& frame, unsigned replaces,
                   std::uint64_t credit_bytes) {
   HAUBERK_ASSERT(frame->is_bulk || credit_bytes == 0, "only bulk carries credit");
-  peer* to = find(process);
-  if (to == nullptr) return;
+  const auto to = std::ranges::find(peers_, process, &peer::process);
+  if (to == peers_.end()) return;
   to->waiting.push_back({frame, replaces});
   to->sent_bytes += frame->bytes;
   if (to->is_far) cross_segment_bytes_ += frame->bytes;

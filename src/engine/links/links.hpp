@@ -42,13 +42,12 @@ class links {
   struct peer {
     uuid process;
     net::connection_id id = 0;
-    std::vector<net::outgoing> waiting;
-    std::deque<credit> credits;
+    std::vector<net::outgoing> waiting{};
+    std::deque<credit> credits{};
     std::uint64_t written = 0;  // bytes reported that do not complete the oldest bulk frame yet
     std::uint64_t sent_bytes = 0;
     bool is_far = false;
   };
-  [[nodiscard]] peer* find(const uuid& process);
 
   std::vector<peer> peers_;  // a few dozen at most: a scan beats a hash
   std::uint64_t cross_segment_bytes_ = 0;

@@ -67,23 +67,19 @@ bool sending::is_packed_later(const replica::envelope& message) const {
 }
 
 void sending::pack_later(const replica::send& one) {
-  packed made{nullptr, {}, one.credit_bytes};
+  std::vector<std::pair<uuid, net::connection_id>> used;  // the links that the peers have now
   for (const uuid& to : one.to)
-    if (const auto id = links_.connection_of(to)) made.to.emplace_back(to, *id);
-  if (made.to.empty()) return;
+    if (const auto id = links_.connection_of(to)) used.emplace_back(to, *id);
+  if (used.empty()) return;
   ++frames_packing_;
-  strand_.transport->post_long(
-      [this, message = one.message, how = compression_, made = std::move(made)]() mutable {
-        made.frame = wire::encode(*message, how);
-        strand_.post([this, made = std::move(made)] { queue(made); });
-      });
-}
-
-void sending::queue(const packed& one) {
-  --frames_packing_;
-  if (strand_.is_out) return;
-  for (const auto& [process, id] : one.to)
-    if (links_.connection_of(process) == id) links_.queue(process, one.frame, 0, one.credit_bytes);
+  strand_.transport->post_long([this, used, message = one.message, credit = one.credit_bytes, how = compression_] {
+    strand_.post([this, used, credit, frame = wire::encode(*message, how)] {
+      --frames_packing_;
+      if (strand_.is_out) return;
+      for (const auto& [process, id] : used)
+        if (links_.connection_of(process) == id) links_.queue(process, frame, 0, credit);
+    });
+  });
 }
 
 }  // namespace hauberk::engine

@@ -34,14 +34,8 @@ class sending {
   std::uint64_t take_credit(const link_written& one);
 
  private:
-  struct packed {
-    std::shared_ptr<const wire::encoded> frame;
-    std::vector<std::pair<uuid, net::connection_id>> to;  // the links that these had when it was sent
-    std::uint64_t credit_bytes = 0;
-  };
   [[nodiscard]] bool is_packed_later(const replica::envelope& message) const;
   void pack_later(const replica::send& one);
-  void queue(const packed& one);
 
   strand& strand_;
   links& links_;

@@ -16,8 +16,7 @@ result<void> kept_state::open() {
   } else {
     auto opened = state_file::open(settings_.state_dir + "/" + settings_.state_file, settings_.log);
     if (!opened) return opened.error();
-    state_file file = std::move(opened.value());
-    auto past = file.past_of(settings_.name, settings_.group, settings_.log);
+    auto past = opened->past_of(settings_.name, settings_.group, settings_.log);
     if (!past) return past.error();
     saved_ = std::move(past.value());
     if (settings_.recovered || settings_.needs_copy || settings_.takes_copies) saved_.keeps_position = true;
@@ -25,14 +24,14 @@ result<void> kept_state::open() {
     if (settings_.ignores_split_brain) saved_.known.rivals.clear();
     if (settings_.copied_in && saved_.known.note_copy(settings_.copied_in->get())) {
       forget_departure();
-      if (auto written = file.save(saved_); !written) return written;
+      if (auto written = opened->save(saved_); !written) return written;
     }
     std::error_code unknown;
     if (!settings_.history_file.empty())
       history_file_ = std::filesystem::proximate(settings_.history_file, settings_.state_dir, unknown);
     begun_with_ = saved_.known;
     has_crashed_ = !saved_.known.is_empty() && saved_.left_at.history.is_nil();
-    file_.emplace(std::move(file));
+    file_.emplace(std::move(*opened));
   }
   last_message_ = settings_.recovered ? settings_.recovered->position : saved_.last_message;
   return {};

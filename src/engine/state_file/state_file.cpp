@@ -214,15 +214,6 @@ state_file::state_file(state_file&& other) noexcept
       found_(std::move(other.found_)),
       newest_(other.newest_) {}
 
-state_file& state_file::operator=(state_file&& other) noexcept {
-  std::swap(file_, other.file_);
-  std::swap(mark_, other.mark_);
-  path_ = std::move(other.path_);
-  found_ = std::move(other.found_);
-  newest_ = other.newest_;
-  return *this;
-}
-
 state_file::~state_file() {
   if (file_ < 0) return;
   if (::getpid() != owner_) return;  // the fork has closed it

@@ -62,7 +62,6 @@ class state_file {
   static result<std::optional<saved_state>> look(const std::string& path, const std::string& name);
 
   state_file(state_file&& other) noexcept;
-  state_file& operator=(state_file&& other) noexcept;
   ~state_file();
 
   /// What the file held when it was opened; nothing when it was new, empty or not to be read (logged).

@@ -33,8 +33,7 @@ class streams {
   /// One that came in, or goes on over this connection. Errors: the same.
   result<std::shared_ptr<byte_stream>> accept(net::connection_id id, const mesh::hello& from);
   /// Another connection, to be dialled like the first: for one that `has_broken`, or else in the place of one
-  /// that
-  /// did not come up. False: it has ended.
+  /// that did not come up. False: it has ended.
   [[nodiscard]] bool renumber(const std::shared_ptr<byte_stream>& one, bool has_broken);
   /// Those that have none now, with the process at their other end.
   [[nodiscard]] std::vector<std::pair<uuid, std::shared_ptr<byte_stream>>> broken() const;
