@@ -1,8 +1,6 @@
 #include "api/entering.hpp"
 
 #include <algorithm>
-#include <filesystem>
-#include <future>
 #include <limits>
 #include <memory>
 #include <string>
@@ -184,31 +182,6 @@ engine::settings settings_of(const config::values& from, std::optional<recovered
 std::optional<std::uint64_t> noted_generation(const std::string& state_file) {
   const auto saved = engine::state_file::look(state_file, {});
   return saved && *saved ? std::optional((*saved)->generation) : std::nullopt;
-}
-
-bool has_history_file(const config::values& from) {
-  std::error_code unknown;
-  return !from.history_dir.empty() &&
-         std::filesystem::exists(from.history_dir + "/" + from.history_name, unknown);
-}
-
-// If the guest cannot start, `join` fails for the same reason, and says so.
-void answer_visitors_during(const config::values& from, const host& hooks,
-                            const std::function<void()>& work) {
-  static constexpr std::chrono::seconds unnoticed{1};
-  engine::settings how = settings_of(from, std::nullopt, base::logger(hooks.write), hooks);
-  how.is_guest = true;
-  net::thread guests_thread;
-  std::promise<void> works;  // its destructor ends the guest, also after an exception
-  guests_thread =
-      net::thread(how.sockets.threads, "hauberk-guest", [&how, done = works.get_future().share()] {
-        if (done.wait_for(unnoticed) == std::future_status::ready) return;
-        auto started = guarded([&] { return engine::engine::start(how); });
-        if (!started) return;
-        const held_engine guest(std::move(*started));
-        done.wait();
-      });
-  work();
 }
 
 result<recovered_position> take_state(const config::values& from, const base::logger& words,

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <chrono>
-#include <functional>
 #include <optional>
 
 #include "base/log.hpp"
@@ -15,11 +14,6 @@ namespace hauberk {
 [[nodiscard]] engine::settings settings_of(const config::values& from,
                                            std::optional<recovered_position> recovered, base::logger words,
                                            host hooks);
-
-[[nodiscard]] bool has_history_file(const config::values& from);
-
-/// See `group::prepare`.
-void answer_visitors_during(const config::values& from, const host& hooks, const std::function<void()>& work);
 
 /// The node that needs a copy.
 struct joiner {

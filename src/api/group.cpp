@@ -5,6 +5,7 @@
 #include <mutex>
 #include <thread>
 #include <utility>
+#include <functional>
 
 #include "api/callbacks.hpp"
 #include "api/events.hpp"
@@ -104,14 +105,7 @@ result<position_t> group::broadcast_from(const payload_source& source, std::chro
     if (!alone)
       return error(errc::timed_out, "another payload from a source took longer than " +
                                         std::to_string(timeout.count()) + " ms");
-    const auto read = [&source](std::span<std::byte> into) -> result<std::size_t> {
-      try {
-        return source(into);
-      } catch (...) {
-        return error(errc::internal, thrown_by("the source of broadcast_from"));
-      }
-    };
-    return send_fragments(impl_->inside(), read, timeout);
+    return send_fragments(impl_->inside(), named("the source of broadcast_from", payload_source(std::cref(source))), timeout);
   });
 }
 

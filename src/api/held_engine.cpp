@@ -32,14 +32,10 @@ class held_engine::last_act {
   [[nodiscard]] bool is_here() const noexcept {
     return born_.is_here() && !is_over_.load(std::memory_order_relaxed);
   }
-  /// False when the engine is not the owner's to end any more.
-  bool begin_end();
-  void finish_end();
-
-  static void add(std::shared_ptr<last_act> one);
-  static void forget(const void* what);
 
  private:
+  friend class held_engine;
+
   /// All of the process. Never destroyed: it is asked while the process ends.
   struct theatre {
     theatre() { pthread_atfork(&before_fork, &after_fork_in_parent, &after_fork_in_child); }
@@ -69,13 +65,6 @@ class held_engine::last_act {
 
 origin::origin() noexcept : born_(forks.load(std::memory_order_relaxed)) {}
 bool origin::is_here() const noexcept { return born_ == forks.load(std::memory_order_relaxed); }
-
-void held_engine::last_act::add(std::shared_ptr<last_act> one) {
-  theatre& all = here();
-  const std::lock_guard hold(all.mutex);
-  all.to_come.push_back(std::move(one));
-  if (std::atexit(&play_next) != 0) all.to_come.pop_back();
-}
 
 void held_engine::last_act::play_next() noexcept {
   theatre& all = here();
@@ -111,44 +100,36 @@ void held_engine::last_act::play() {
   }
 }
 
-bool held_engine::last_act::begin_end() {
-  if (!born_.is_here()) return false;
-  const std::lock_guard hold(here().mutex);
-  if (is_over_) return false;
-  state_ = ending;
-  return true;
-}
-
-void held_engine::last_act::finish_end() {
-  const std::lock_guard hold(here().mutex);
-  state_ = gone;
-  here().ended.notify_all();
-}
-
-void held_engine::last_act::forget(const void* what) {
-  const std::lock_guard hold(here().mutex);
-  here().forgotten.push_back(what);
-}
-
 held_engine::held_engine(std::unique_ptr<engine::engine> one)
     : one_(std::move(one)), end_(std::make_shared<last_act>(*one_)) {
-  last_act::add(end_);
+  last_act::theatre& all = last_act::here();
+  const std::lock_guard hold(all.mutex);
+  all.to_come.push_back(end_);
+  if (std::atexit(&last_act::play_next) != 0) all.to_come.pop_back();
 }
 
 held_engine::~held_engine() {
-  if (end_->begin_end()) {
-    one_.reset();
-    end_->finish_end();
-  } else {
+  last_act::theatre& all = last_act::here();
+  std::unique_lock hold(all.mutex);
+  if (!is_here()) {  // it is not the owner's to end any more
+    hold.unlock();
     forget(one_.release());
+    return;
   }
+  end_->state_ = last_act::ending;
+  hold.unlock();
+  one_.reset();
+  hold.lock();
+  end_->state_ = last_act::gone;
+  all.ended.notify_all();
 }
 
 bool held_engine::is_here() const noexcept { return end_->is_here(); }
 
 void held_engine::forget(const void* what) noexcept {
   try {
-    last_act::forget(what);
+    const std::lock_guard hold(last_act::here().mutex);
+    last_act::here().forgotten.push_back(what);
   } catch (const std::exception&) {  // NOLINT(bugprone-empty-catch): then it looks like a leak
   }
 }

@@ -4,6 +4,8 @@
 #include <memory>
 #include <mutex>
 #include <utility>
+#include <filesystem>
+#include <future>
 
 #include "api/callbacks.hpp"
 #include "api/entering.hpp"
@@ -81,12 +83,12 @@ result<group> group::join(const config& options, std::optional<recovered_positio
       if (!started) return started.error();
       group made(std::make_unique<impl>(std::move(started.value()), options, words,
                                         from.value_or(recovered_position{}), program));
-      was_keeper = made.impl_->inside().was_keeper();
-      last_message = made.impl_->inside().last_message_of_state();
+      engine::engine& inside = made.impl_->inside();
+      was_keeper = inside.was_keeper();
+      last_message = inside.last_message_of_state();
       if (!values.wait_prim) return made;
       const auto timeout = std::chrono::ceil<std::chrono::milliseconds>(values.wait_prim_timeout);
-      const waiting_node waits(hooks, made.impl_->inside());
-      engine::engine& inside = made.impl_->inside();
+      const waiting_node waits(hooks, inside);
       auto ready = inside.wait_primary(timeout);
       // Galera's timeout does not count in these cases, and people bring its value.
       const auto rest = options::server_patience - timeout;
@@ -106,7 +108,9 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     // lacks, the refusal has to come before the copy. But only a guest guards a state whose position is not
     // known.
     const bool is_placed = !hooks.has_unplaced_state && hooks.state != state_verdict::foreign;
-    const bool shows_file_first = values.wait_prim && is_placed && has_history_file(values);
+    std::error_code unknown;
+    const bool shows_file_first = values.wait_prim && is_placed && !values.history_dir.empty() &&
+         std::filesystem::exists(values.history_dir + "/" + values.history_name, unknown);
     const bool is_told = recovered || values.bootstraps() || values.arbitrator || shows_file_first;
     const bool asks_first = hooks.take_state && (hooks.asks_for_copy || (hooks.needs_copy && !is_told));
     result<recovered_position> taken =
@@ -145,11 +149,25 @@ result<group> group::join(const config& options, std::optional<recovered_positio
   });
 }
 
+// If the guest cannot start, `join` fails for the same reason, and says so.
 result<void> group::prepare(const config& options, host hooks, const std::function<void()>& work) {
   return guarded([&]() -> result<void> {
     net::keep_standard_files();
     const std::shared_ptr<callbacks> program = callbacks::adopt(hooks);
-    answer_visitors_during(options.inside(), hooks, named("the function `work` of prepare", work));
+  static constexpr std::chrono::seconds unnoticed{1};
+  engine::settings how = settings_of(options.inside(), std::nullopt, base::logger(hooks.write), hooks);
+  how.is_guest = true;
+  net::thread guests_thread;
+  std::promise<void> works;  // its destructor ends the guest, also after an exception
+  guests_thread =
+      net::thread(how.sockets.threads, "hauberk-guest", [&how, done = works.get_future().share()] {
+        if (done.wait_for(unnoticed) == std::future_status::ready) return;
+        auto started = guarded([&] { return engine::engine::start(how); });
+        if (!started) return;
+        const held_engine guest(std::move(*started));
+        done.wait();
+      });
+  named("the function `work` of prepare", work)();
     return {};
   });
 }
