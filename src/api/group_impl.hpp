@@ -164,7 +164,9 @@ class group::impl {
       prefetch();
       return std::optional<event>(std::in_place, message_of(*text, cookies.take(text->ticket)));
     }
-    remember(one);
+    if (const auto* step = std::get_if<replica::policy_event>(&one)) seen_.set({seen_.last_set().newest, step->what});
+    if (const auto* told = std::get_if<replica::view_event>(&one)) seen_.set({*told, seen_.last_set().changed});
+    if (std::holds_alternative<replica::farewell_event>(one)) closed_.store(true, std::memory_order_release);
     event made = std::visit([](auto& what) { return event_of(what); }, one);
     if (auto* end = std::get_if<outcome>(&made)) end->cookie = cookies.take(end->ticket);
     if (auto* seen = std::get_if<view>(&made)) {
@@ -228,16 +230,6 @@ class group::impl {
     if (soon == nullptr) return;
     for (std::size_t at = 0; at < std::min(soon->payload.size(), bytes_max); at += line_bytes)
       __builtin_prefetch(soon->payload.data() + at);
-  }
-
-  void remember(const engine::item& one) {
-    if (const auto* seen = std::get_if<replica::view_event>(&one)) {
-      seen_.set({*seen, seen_.last_set().changed});
-    } else if (const auto* step = std::get_if<replica::policy_event>(&one)) {
-      seen_.set({seen_.last_set().newest, step->what});
-    } else if (std::holds_alternative<replica::farewell_event>(one)) {
-      closed_.store(true, std::memory_order_release);
-    }
   }
 
   applied_position applied_;  // the engine reads it

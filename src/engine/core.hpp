@@ -187,7 +187,7 @@ class core : private net::handler {
   // The application's threads use these, too.
   waits waits_{settings_};
   submissions submissions_;
-  delivery delivery_{settings_.delivery_entries_max, settings_.delivery_bytes_max};
+  delivery delivery_{settings::delivery_entries_max, settings_.delivery_bytes_max};
   ticket_ends ticket_ends_;
   fences fences_{strand_};
   numbers numbers_{strand_};
@@ -231,7 +231,7 @@ class core : private net::handler {
     history_transfer to_replica, to_file;
   } past_;
   state_copies copies_{strand_, waits_, streams_, past_.own};
-  activity activity_{strand_, streams_, past_.to_replica, past_.to_file};
+  activity activity_{strand_, streams_.table(), past_.to_replica, past_.to_file};
   self_report report_{strand_, numbers_, links_, spool_, roster_, activity_};
   visitors visitors_{strand_, changes_, matrix_, report_, founding_, roster_, files_, greetings_};
 

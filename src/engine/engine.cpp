@@ -25,7 +25,7 @@ result<std::unique_ptr<engine>> engine::start(settings of) {
 }
 
 engine::~engine() {
-  streams_.end(error(errc::closed, "this node has shut down"));
+  streams_.table().end(error(errc::closed, "this node has shut down"));
   submissions_.close();
   worker_.stop();
   fences_.end();
@@ -35,7 +35,7 @@ engine::~engine() {
 
 // Whoever waits hears of it, unless a function of the host holds up the strand.
 void engine::halt() {
-  streams_.end(error(errc::closed, "this process is ending"));
+  streams_.table().end(error(errc::closed, "this process is ending"));
   submissions_.close();
   abandon();
   (void)waits_.wait_out(std::chrono::milliseconds(500), false);
@@ -46,7 +46,7 @@ void engine::halt() {
 
 void engine::interrupt() {
   submissions_.interrupt();
-  if (settings_.is_guest) streams_.end(interrupted());
+  if (settings_.is_guest) streams_.table().end(interrupted());
   waits_.look_again();
 }
 

@@ -136,15 +136,11 @@ class engine final : core {
   void note_saved(position_t position) { past_.own.note_saved(position); }
   /// The application has shown that it keeps a position: see `saved_state::keeps_position`.
   void note_keeps_position();
-  /// See `group::watch_progress`.
+  /// For these five, see the calls of `group` with the same names.
   result<void> watch_progress(std::function<application_progress()> ask);
-  /// See `group::set_desynced`.
   result<void> set_desynced(bool is_desynced);
-  /// See `group::save_left_out`.
   result<void> save_left_out(position_t first, position_t last);
-  /// See `group::report_problem`.
   result<void> report_problem(std::string text);
-  /// See `group::report_task`.
   result<void> report_task(std::string_view text, bool is_finished);
   [[nodiscard]] bool is_isolated() const { return strand_.transport->is_isolated(); }
   /// What the group's policy says, with this node's own files.

@@ -110,9 +110,9 @@ struct settings : node_options {
   /// Of this node's broadcasts, if it takes larger ones from others (`replication.payload_bytes_max`).
   std::optional<std::uint64_t> broadcast_bytes_max;
 
-  /// Events taken from the log and not yet by the application. Beyond either bound the log waits; the
+  /// Of the events taken from the log and not yet by the application. Beyond either bound the log waits; the
   /// engine itself never does.
-  std::size_t delivery_entries_max = 8192;
+  static constexpr std::size_t delivery_entries_max = 8192;
   std::size_t delivery_bytes_max = 16U << 20U;
 
   base::logger log;

@@ -184,8 +184,8 @@ result<void> core::start() {
       settings_.sockets, [this] { return greetings_.make(); }, static_cast<net::handler&>(*this),
       settings_.log);
   strand_.transport = transport_.get();
-  streams_.begin();
-  streams_.use(guard_.current()->compression);
+  streams_.table().begin(strand_.transport, settings_.log);
+  streams_.table().use(guard_.current()->compression);
   sending_.use(guard_.current()->compression);
   if (auto started = transport_->start(); !started) return started.error();
   if (settings_.is_isolated) set_isolated(true);

@@ -86,7 +86,7 @@ void core::use_policies() {
 void core::enter_policy() {
   const protection_ptr now = guard_.current();
   sending_.use(now->compression);
-  streams_.use(now->compression);
+  streams_.table().use(now->compression);
   use_policies();
   strand_.transport->review();
   streams_.end_those(

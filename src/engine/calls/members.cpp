@@ -40,8 +40,6 @@ result<replica::change> evict(const replica::view& in, const std::string& name, 
       *seat, name, why.empty() ? "no reason was given" : why.substr(0, base::limits::ban_text_bytes_max)});
 }
 
-bool is_about_member(const wish& wanted) { return !wanted.empty() && wanted.front().first == "member"; }
-
 result<replica::change> change_of_member(const replica::view& in, const wish& wanted, bool is_known) {
   const std::string& name = wanted.front().second;
   if (wanted.size() == 2 && name.size() <= base::limits::name_bytes_max) {

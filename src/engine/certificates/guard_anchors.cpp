@@ -82,10 +82,8 @@ anchors_t guard::anchors() const {
 
 anchors_t guard::anchors_to_tell() const {
   anchors_t all = anchors();
-  {
-    const std::lock_guard hold(mutex_);
-    add_known(all, file_anchors_);
-  }
+  const std::lock_guard hold(mutex_);
+  add_known(all, file_anchors_);
   if (all.size() > base::limits::anchors_told_max) all.resize(base::limits::anchors_told_max);
   return all;
 }

@@ -102,11 +102,9 @@ void guard::follow_lists() {
   }
   announced_ = std::move(now);
   if (lists_file_.empty() || digests == saved_) return;
-  if (const auto saved = tls::save_lists(lists_file_, all); !saved) {
-    settings_.log(base::level::error,
+  if (const auto saved = tls::save_lists(lists_file_, all); !saved)
+    return settings_.log(base::level::error,
                   "the revocation lists in force cannot be kept for a restart: " + saved.error().text);
-    return;
-  }
   saved_ = std::move(digests);
 }
 

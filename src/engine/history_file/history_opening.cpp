@@ -12,25 +12,19 @@
 namespace hauberk::engine {
 namespace {
 
-struct key_option {
-  std::string name, path;
+std::string key_option(const std::string& path) { return "option gcache.encryption_key_file=" + path; }
 
-  [[nodiscard]] std::string text() const { return "option " + name + "=" + path; }
-};
-
-key_option current_key(const std::string& path) { return {"gcache.encryption_key_file", path}; }
-
-result<tls::secret_key> read_key(const key_option& from, const std::string& history_path,
+result<tls::secret_key> read_key(const std::string& option, const std::string& key_file, const std::string& history_path,
                                  std::vector<std::string>& warnings) {
-  const auto read = tls::read_key_file(from.path);
-  if (!read) return error(errc::bad_file, from.text() + ": " + read.error().text);
-  if (!read->warning.empty()) warnings.push_back(from.text() + ": " + read->warning);
+  const auto read = tls::read_key_file(key_file);
+  if (!read) return error(errc::bad_file, option + ": " + read.error().text);
+  if (!read->warning.empty()) warnings.push_back(option + ": " + read->warning);
   const auto folder_of = [](const std::string& path) {
     return std::filesystem::path(path).parent_path() / ".";
   };
   if (std::error_code unknown;
-      std::filesystem::equivalent(folder_of(from.path), folder_of(history_path), unknown))
-    warnings.push_back(from.text() +
+      std::filesystem::equivalent(folder_of(key_file), folder_of(history_path), unknown))
+    warnings.push_back(option +
                        ": the key is in the folder of the history file, so each copy of that folder has it, "
                        "and a snapshot transfer may delete it: move it elsewhere");
   return read->key;
@@ -48,11 +42,11 @@ result<keys_found> unlock(history_disk* file, const std::string& path, const enc
   const bool is_locked = file != nullptr && file->is_encrypted();
   std::string tried;
   if (keys.is_on || (is_locked && !keys.key_file.empty())) {
-    const auto key = read_key(current_key(keys.key_file), path, found.warnings);
+    tried = key_option(keys.key_file);
+    const auto key = read_key(tried, keys.key_file, path, found.warnings);
     if (!key) return key.error();
     if (keys.is_on) found.wanted = *key;
     if (is_locked && file->unlock(*key)) return found;
-    tried = current_key(keys.key_file).text();
   }
   if (!is_locked) return found;
   if (tried.empty())
@@ -60,12 +54,12 @@ result<keys_found> unlock(history_disk* file, const std::string& path, const enc
                                      " is encrypted, and is left as it is: set gcache.encryption_key_file to "
                                      "its key. With gcache.encryption=no beside it, the file is decrypted");
   if (!keys.old_key_file.empty()) {
-    const key_option old{"gcache.encryption_old_key_file", keys.old_key_file};
-    const auto key = read_key(old, path, found.warnings);
+    const std::string old = "option gcache.encryption_old_key_file=" + keys.old_key_file;
+    const auto key = read_key(old, keys.old_key_file, path, found.warnings);
     if (!key) return key.error();
     found.has_old_key = file->unlock(*key);
     if (found.has_old_key) return found;
-    tried += " and " + old.text();
+    tried += " and " + old;
   }
   return error(errc::bad_file, tried + ": the history file " + path +
                                    " is encrypted with another key, and is left as it is. To change the key, "
@@ -244,14 +238,14 @@ result<void> copy_history(const history::ring& from, position_t first, position_
 }
 
 result<void> change_history_key(history_disk* file, const std::string& key_file, const settings& node) {
-  const key_option option = current_key(key_file);
+  const std::string option = key_option(key_file);
   if (file == nullptr || !file->is_encrypted() || key_file.empty())
     return error(errc::refused,
-                 option.text() +
+                 option +
                      ": only the key of an encrypted history file can be changed while the node "
                      "runs: turn encryption on or off at the next start");
   std::vector<std::string> warnings;
-  const auto key = read_key(option, node.history_file, warnings);
+  const auto key = read_key(option, key_file, node.history_file, warnings);
   if (!key) return key.error();
   if (auto done = file->change_key(*key); !done) return done;
   for (const std::string& line : warnings) node.log(base::level::warning, line);

@@ -1,5 +1,8 @@
 #include "engine/links/sending.hpp"
 
+#include <utility>
+#include <vector>
+
 #include "wire/compress.hpp"
 
 namespace hauberk::engine {
@@ -72,8 +75,8 @@ void sending::pack_later(const replica::send& one) {
     if (const auto id = links_.connection_of(to)) used.emplace_back(to, *id);
   if (used.empty()) return;
   ++frames_packing_;
-  strand_.transport->post_long([this, used, message = one.message, credit = one.credit_bytes, how = compression_] {
-    strand_.post([this, used, credit, frame = wire::encode(*message, how)] {
+  strand_.transport->post_long([this, used = std::move(used), message = one.message, credit = one.credit_bytes, how = compression_]() mutable {
+    strand_.post([this, used = std::move(used), credit, frame = wire::encode(*message, how)] {
       --frames_packing_;
       if (strand_.is_out) return;
       for (const auto& [process, id] : used)

@@ -53,7 +53,7 @@ void visitors::hear(net::connection_id id, visitor& who, const wire::message& sa
   if (wanted->asks_links) return tell_matrix(id);
   if (!who.change_refusal.empty()) return answer(id, error(errc::refused, who.change_refusal));
   if (wanted->reloads) return load_files(id, who, wanted->is_trial);
-  if (const auto read = read_wish(wanted->options); read && is_about_member(*read))
+  if (const auto read = read_wish(wanted->options); read && read->front().first == "member")
     return change_member(id, who, *read, wanted->is_trial);
   settings_.log(base::level::info, "the hauberk command of " + who.name + " asks for " +
                                        (wanted->is_trial ? "a trial of " : "") + "a new policy");

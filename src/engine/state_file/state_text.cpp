@@ -25,11 +25,8 @@ std::string words_of(const std::string& name) {
   std::string text;
   for (const char c : name) {
     const auto byte = static_cast<unsigned char>(c);
-    if (byte > 0x20 && byte < 0x7f && c != '%') {
-      text += c;
-    } else {
-      text += fmt::format("%{:02x}", byte);
-    }
+    const bool is_plain = byte > 0x20 && byte < 0x7f && c != '%';
+    text += is_plain ? std::string(1, c) : fmt::format("%{:02x}", byte);
   }
   return text;
 }
@@ -155,11 +152,9 @@ bool read_view(std::string_view key, fields& from, std::shared_ptr<replica::view
   if (key == ".root") return from.read(into->root);
   if (key == ".fork") return from.append(into->forks, base::limits::forks_max);
   if (key == ".ban") return from.append(into->bans, base::limits::bans_max);
-  if (key == ".policy") {
-    return from.read(into->policy.number) && from.read(into->policy.text, base::limits::policy_bytes_max);
-  }
+  replica::group_policy& p = into->policy;
+  if (key == ".policy") return from.read(p.number) && from.read(p.text, base::limits::policy_bytes_max);
   if (key == ".policy.prepared") {
-    replica::group_policy& p = into->policy;
     return from.read(p.prepared_in) && from.read(p.is_trial) && from.read(p.by) &&
            from.read(p.prepared, base::limits::policy_bytes_max);
   }

@@ -6,6 +6,7 @@
 #include "base/format.hpp"
 #include "engine/reminders.hpp"
 #include "link/greeting.hpp"
+#include "engine/streams/stream_links.hpp"
 
 namespace hauberk::engine {
 namespace {

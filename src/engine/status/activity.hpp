@@ -7,13 +7,13 @@
 
 #include "engine/history_file/history_transfer.hpp"
 #include "engine/strand.hpp"
-#include "engine/streams/stream_links.hpp"
+#include "engine/streams/streams.hpp"
 
 namespace hauberk::engine {
 
 class activity : engine_part {
  public:
-  activity(strand& strand, const stream_links& streams, const history_transfer& to_replica,
+  activity(strand& strand, const streams& streams, const history_transfer& to_replica,
            const history_transfer& to_file)
       : engine_part(strand), streams_(streams), to_replica_(to_replica), to_file_(to_file) {}
 
@@ -23,7 +23,7 @@ class activity : engine_part {
   void handle_time();
 
  private:
-  const stream_links& streams_;
+  const streams& streams_;
   const history_transfer &to_replica_, &to_file_;
   base::time_point looks_at_{}, logs_at_ = base::never;
 };

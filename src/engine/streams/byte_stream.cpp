@@ -176,11 +176,6 @@ result<std::size_t> byte_stream::wait_room(lock& hold, milliseconds patience) {
   return failed(*end_);
 }
 
-void byte_stream::pace(lock& hold) {
-  while (!end_ && bytes_per_second_ != 0 && std::chrono::steady_clock::now() < next_at_)
-    changed_.wait_until(hold, next_at_);
-}
-
 /// Sends what there is room for, and with a rate a tenth of a second's share at most, so that it is even.
 std::size_t byte_stream::send_part(std::span<const std::byte> bytes, std::size_t room) {
   std::size_t count = std::min(bytes.size(), room);
@@ -213,7 +208,8 @@ result<void> byte_stream::write(std::span<const std::byte> bytes, milliseconds p
   while (!bytes.empty()) {
     const auto room = wait_room(hold, patience);
     if (!room) return room.error();
-    pace(hold);
+  while (!end_ && bytes_per_second_ != 0 && std::chrono::steady_clock::now() < next_at_)
+    changed_.wait_until(hold, next_at_);
     if (!end_ && !is_finished_ && !broken_) bytes = bytes.subspan(send_part(bytes, *room));
   }
   if (end_) return failed(*end_);

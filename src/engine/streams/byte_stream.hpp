@@ -181,7 +181,6 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   void send(const wire::message& what);
   void tell_room();
   [[nodiscard]] error failed(error why);
-  void pace(lock& hold);
   std::size_t send_part(std::span<const std::byte> bytes, std::size_t room);
   result<std::size_t> wait_room(lock& hold, milliseconds patience);
   void end(error why, error told);

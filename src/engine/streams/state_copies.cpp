@@ -24,8 +24,10 @@ constexpr std::chrono::milliseconds answer_max = 10s;
 result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
                                                    std::chrono::milliseconds timeout,
                                                    std::chrono::milliseconds patience) {
+  timeout = std::min<std::chrono::milliseconds>(timeout, 24h);
+  patience = std::min<std::chrono::milliseconds>(patience, 24h);
   const auto begun = std::chrono::steady_clock::now();
-  auto end = begun + std::min<std::chrono::milliseconds>(timeout, 24h);
+  auto end = begun + timeout;
   auto since = begun;  // `patience` counts from here
   const std::vector<std::string>& first = wishes.preferred;
   const auto named = std::ranges::find_if(first, [&](const std::string& name) {
@@ -41,7 +43,7 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   auto looks_left = first_donor_max / looks_again_after;
   const auto waits_for_first = [&] {
     const bool has_time =
-        std::chrono::steady_clock::now() < since + std::min<std::chrono::milliseconds>(patience, 24h);
+        std::chrono::steady_clock::now() < since + patience;
     return has_time && !waits_.is_stopping() && looks_left-- > 0;
   };
   const auto waits_for_any = [&] {
@@ -67,8 +69,8 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
       const bool is_busy = !made && made.error().code == errc::refused;
       if (is_busy && !is_notice && settings_.waits_for_donors) since = std::chrono::steady_clock::now();
       if (is_busy || (made && is_notice) || own_standing() != standing::outside)  // a live group
-        end = std::min(since + std::min<std::chrono::milliseconds>(patience, 24h),
-                       std::chrono::steady_clock::now() + std::min<std::chrono::milliseconds>(timeout, 24h));
+        end = std::min(since + patience,
+                       std::chrono::steady_clock::now() + timeout);
       else
         silent.insert(name);
       refusals[name] = !made ? made.error().text : name + (is_notice ? " is not chosen" : " offers none");

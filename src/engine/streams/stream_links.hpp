@@ -36,10 +36,7 @@ class stream_links : engine_part {
         offer_(std::move(offer)),
         serve_past_(std::move(serve_past)) {}
 
-  /// Before the transport starts, which the strand has by then.
-  void begin() { table_.begin(strand_.transport, settings_.log); }
-  /// For those that begin from now on.
-  void use(const wire::compression& compression) { table_.use(compression); }
+  [[nodiscard]] streams& table() { return table_; }
 
   // The application's threads: see `engine::open_stream`.
 
@@ -55,8 +52,6 @@ class stream_links : engine_part {
             const request& wanted, const answer_t& answer);
   /// Purposes with `asks_past`: for what is committed, or stored; for all that a keeper's file has.
   static constexpr std::string_view for_past = "history", for_file_copy = "history file";
-  /// All end, and none can be opened.
-  void end(const error& why) { table_.end(why); }
 
   // The transport's threads. True: the connection is a stream's, and the strand need not hear of this.
 
@@ -74,7 +69,6 @@ class stream_links : engine_part {
     std::string policy;  // digest of the one that the link was made by
   };
   void end_those(const error& why, const std::function<bool(const peer&)>& which);
-  [[nodiscard]] std::vector<stream_ptr> all() const { return table_.all(); }
 
  private:
   void hear_end(const stream_ptr& one, net::connection_id which, error why, bool is_final);

@@ -1,8 +1,8 @@
-#include "api/applied_position.hpp"
-
 #include <gtest/gtest.h>
 
 #include <memory>
+
+#include "api/group_impl.hpp"
 
 namespace hauberk {
 namespace {

@@ -239,14 +239,14 @@ TEST_F(StateFile, AnotherNodesStateIsSetAside) {
 
 TEST_F(StateFile, SaysWhatIsInItsPlace) {
   std::filesystem::create_directory(path());
-  auto wrong = open();
+  const auto wrong = open();
   ASSERT_FALSE(wrong);
   EXPECT_NE(wrong.error().text.find("a folder is in its place"), std::string::npos) << wrong.error().text;
   std::filesystem::remove(path());
   std::filesystem::create_symlink("/dev/null", path());
-  wrong = open();
-  ASSERT_FALSE(wrong);
-  EXPECT_NE(wrong.error().text.find("symbolic link"), std::string::npos) << wrong.error().text;
+  const auto linked = open();
+  ASSERT_FALSE(linked);
+  EXPECT_NE(linked.error().text.find("symbolic link"), std::string::npos) << linked.error().text;
 }
 
 TEST_F(StateFile, AWriteThatFailsIsAnErrorAndCostsNothingOlder) {
