@@ -2,10 +2,10 @@
 #include "hauberk/group.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <mutex>
 #include <thread>
 #include <utility>
-#include <functional>
 
 #include "api/callbacks.hpp"
 #include "api/events.hpp"
@@ -105,7 +105,8 @@ result<position_t> group::broadcast_from(const payload_source& source, std::chro
     if (!alone)
       return error(errc::timed_out, "another payload from a source took longer than " +
                                         std::to_string(timeout.count()) + " ms");
-    return send_fragments(impl_->inside(), named("the source of broadcast_from", payload_source(std::cref(source))), timeout);
+    return send_fragments(impl_->inside(),
+                          named("the source of broadcast_from", payload_source(std::cref(source))), timeout);
   });
 }
 

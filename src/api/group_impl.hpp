@@ -3,12 +3,12 @@
 
 #include <algorithm>
 #include <atomic>
-#include <utility>
-#include <variant>
-#include <mutex>
-#include <unordered_map>
 #include <chrono>
 #include <condition_variable>
+#include <mutex>
+#include <unordered_map>
+#include <utility>
+#include <variant>
 
 #include "api/callbacks.hpp"
 #include "api/events.hpp"
@@ -17,8 +17,8 @@
 #include "api/options/live_options.hpp"
 #include "engine/engine.hpp"
 #include "engine/status/latest.hpp"
-#include "hauberk/group.hpp"
 #include "hauberk/events.hpp"
+#include "hauberk/group.hpp"
 
 namespace hauberk {
 
@@ -164,8 +164,10 @@ class group::impl {
       prefetch();
       return std::optional<event>(std::in_place, message_of(*text, cookies.take(text->ticket)));
     }
-    if (const auto* step = std::get_if<replica::policy_event>(&one)) seen_.set({seen_.last_set().newest, step->what});
-    if (const auto* told = std::get_if<replica::view_event>(&one)) seen_.set({*told, seen_.last_set().changed});
+    if (const auto* step = std::get_if<replica::policy_event>(&one))
+      seen_.set({seen_.last_set().newest, step->what});
+    if (const auto* told = std::get_if<replica::view_event>(&one))
+      seen_.set({*told, seen_.last_set().changed});
     if (std::holds_alternative<replica::farewell_event>(one)) closed_.store(true, std::memory_order_release);
     event made = std::visit([](auto& what) { return event_of(what); }, one);
     if (auto* end = std::get_if<outcome>(&made)) end->cookie = cookies.take(end->ticket);

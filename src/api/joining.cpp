@@ -1,11 +1,11 @@
 // The calls of `group` that come before there is one.
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
+#include <future>
 #include <memory>
 #include <mutex>
 #include <utility>
-#include <filesystem>
-#include <future>
 
 #include "api/callbacks.hpp"
 #include "api/entering.hpp"
@@ -109,8 +109,9 @@ result<group> group::join(const config& options, std::optional<recovered_positio
     // known.
     const bool is_placed = !hooks.has_unplaced_state && hooks.state != state_verdict::foreign;
     std::error_code unknown;
-    const bool shows_file_first = values.wait_prim && is_placed && !values.history_dir.empty() &&
-         std::filesystem::exists(values.history_dir + "/" + values.history_name, unknown);
+    const bool shows_file_first =
+        values.wait_prim && is_placed && !values.history_dir.empty() &&
+        std::filesystem::exists(values.history_dir + "/" + values.history_name, unknown);
     const bool is_told = recovered || values.bootstraps() || values.arbitrator || shows_file_first;
     const bool asks_first = hooks.take_state && (hooks.asks_for_copy || (hooks.needs_copy && !is_told));
     result<recovered_position> taken =
@@ -154,20 +155,20 @@ result<void> group::prepare(const config& options, host hooks, const std::functi
   return guarded([&]() -> result<void> {
     net::keep_standard_files();
     const std::shared_ptr<callbacks> program = callbacks::adopt(hooks);
-  static constexpr std::chrono::seconds unnoticed{1};
-  engine::settings how = settings_of(options.inside(), std::nullopt, base::logger(hooks.write), hooks);
-  how.is_guest = true;
-  net::thread guests_thread;
-  std::promise<void> works;  // its destructor ends the guest, also after an exception
-  guests_thread =
-      net::thread(how.sockets.threads, "hauberk-guest", [&how, done = works.get_future().share()] {
-        if (done.wait_for(unnoticed) == std::future_status::ready) return;
-        auto started = guarded([&] { return engine::engine::start(how); });
-        if (!started) return;
-        const held_engine guest(std::move(*started));
-        done.wait();
-      });
-  named("the function `work` of prepare", work)();
+    static constexpr std::chrono::seconds unnoticed{1};
+    engine::settings how = settings_of(options.inside(), std::nullopt, base::logger(hooks.write), hooks);
+    how.is_guest = true;
+    net::thread guests_thread;
+    std::promise<void> works;  // its destructor ends the guest, also after an exception
+    guests_thread =
+        net::thread(how.sockets.threads, "hauberk-guest", [&how, done = works.get_future().share()] {
+          if (done.wait_for(unnoticed) == std::future_status::ready) return;
+          auto started = guarded([&] { return engine::engine::start(how); });
+          if (!started) return;
+          const held_engine guest(std::move(*started));
+          done.wait();
+        });
+    named("the function `work` of prepare", work)();
     return {};
   });
 }

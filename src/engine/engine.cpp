@@ -183,7 +183,7 @@ result<void> engine::reload(std::chrono::milliseconds timeout) {
       base::level::info,
       "socket.ssl_ca has other trust anchors than the group: this node proposes them to the group" +
           (loaded->now != nullptr ? std::string()
-                                 : "; until then the old certificates stay in force: " + loaded->obstacle));
+                                  : "; until then the old certificates stay in force: " + loaded->obstacle));
   const auto answer = change_policy({{"socket.ssl_anchors", "file"}}, false, timeout);
   if (answer) return {};
   if (answer.error().code == errc::timed_out) return answer.error();  // it may still come: the log will tell

@@ -92,7 +92,7 @@ void core::offer(item one) {
 void core::deliver(replica::view_event& one) {
   kept_.note_view(one.position);
   delivery_.learn(*one.what);
-  connections_.look_soon();  // the quorum rests on other certificates now
+  connections_.look_soon();              // the quorum rests on other certificates now
   const replica::view& now = *one.what;  // one that changes only weights or keepers reads like the last
   const bool is_news =
       one.resumed || now.joined.size() + now.left.size() + now.lost.size() + now.evicted.size() != 0;

@@ -152,7 +152,9 @@ void core::handle(link_up& one) {
   guard_.note_names(one.peer.peer.anchors);
   if (one.peer.material < strand_.material)
     strand_.transport->review(one.id);  // begun before a reload, and missed by its review
-  if (strand_.is_out) return strand_.transport->close(one.id, error(errc::closed, "node " + settings_.name + " has left the group"));
+  if (strand_.is_out)
+    return strand_.transport->close(one.id,
+                                    error(errc::closed, "node " + settings_.name + " has left the group"));
   if (one.dialled) founding_.note_up(streams::token_of(one.id));
   roster_.add(one.peer.peer, one.remote, one.peer.certificate);
   matrix_.add(one.id, told_of(one.peer), one.peer.certificate);
@@ -374,11 +376,13 @@ void core::publish_state() {
 // system call for each run.
 void core::set_alarm() {
   if (strand_.is_out) return;
-  if (!housekeeping_.is_short_run()) housekeeping_.deadline = std::min({strand_.mesh->next_deadline(), connections_.next_deadline(), files_.next_deadline(),
-                   revocations_.next_deadline(), anchors_.next_deadline(), timing_.next_deadline(),
-                   durability_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(),
-                   disputes_.next_deadline(), reminders_.next_deadline(), past_.to_replica.next_deadline(),
-                   past_.to_file.next_deadline(), kept_.looks_at(disk_patience(tuned_))});
+  if (!housekeeping_.is_short_run())
+    housekeeping_.deadline =
+        std::min({strand_.mesh->next_deadline(), connections_.next_deadline(), files_.next_deadline(),
+                  revocations_.next_deadline(), anchors_.next_deadline(), timing_.next_deadline(),
+                  durability_.next_deadline(), founding_.next_deadline(), matrix_.next_deadline(),
+                  disputes_.next_deadline(), reminders_.next_deadline(), past_.to_replica.next_deadline(),
+                  past_.to_file.next_deadline(), kept_.looks_at(disk_patience(tuned_))});
   const base::time_point next =
       std::min({strand_.replica->next_deadline(), housekeeping_.deadline, past_.own.next_care(),
                 past_.to_replica.is_under_way() ? base::never : past_.own.next_deadline()});

@@ -10,13 +10,13 @@
 #include <string>
 #include <utility>
 
+#include "engine/certificates/guard.hpp"
+#include "engine/inbox.hpp"
 #include "engine/settings.hpp"
 #include "mesh/mesh.hpp"
 #include "net/transport.hpp"
 #include "net/worker.hpp"
 #include "replica/replica.hpp"
-#include "engine/certificates/guard.hpp"
-#include "engine/inbox.hpp"
 
 namespace hauberk::engine {
 
@@ -63,7 +63,8 @@ struct strand {
 /// The base of the parts that go by the node's settings and its guard, and work on its strand.
 class engine_part {
  public:
-  explicit engine_part(strand& strand) : settings_(strand.node), guard_(strand.certificates), strand_(strand) {}
+  explicit engine_part(strand& strand)
+      : settings_(strand.node), guard_(strand.certificates), strand_(strand) {}
 
  protected:
   const settings& settings_;

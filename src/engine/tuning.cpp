@@ -11,7 +11,7 @@ namespace hauberk::engine {
 // shorter of the two, and waits with a removal by the longer; all do so before one of them goes by the new
 // one alone, since that is what they prove.
 replica::settings core::replication() const {
-constexpr std::uint32_t chunk_bytes_least = 64U << 10U;
+  constexpr std::uint32_t chunk_bytes_least = 64U << 10U;
   const auto has = guard_.both();
   const group_timing& now = has.now->timing;
   const group_timing& next = has.prepared != nullptr ? has.prepared->timing : now;

@@ -2,19 +2,19 @@
 // never reach it. For the strand only.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <utility>
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <deque>
+#include <optional>
+#include <utility>
 
+#include "base/assert.hpp"
+#include "base/time.hpp"
 #include "engine/broadcasts/send_share.hpp"
 #include "engine/broadcasts/submissions.hpp"
 #include "engine/delivery/delivery.hpp"
 #include "engine/strand.hpp"
-#include "base/assert.hpp"
-#include "base/time.hpp"
 
 namespace hauberk::engine {
 

@@ -13,8 +13,8 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <vector>
 #include <utility>
+#include <vector>
 
 #include "base/bytes.hpp"
 #include "base/pager.hpp"

@@ -22,19 +22,19 @@ class flapping {
 
   /// For every view while this node is a member. Returns whom it lost once too often; then counts them anew.
   std::vector<replica::member> hear(base::time_point now, const replica::view& what) {
-  std::vector<replica::member> too_often;
-  if (losses_max_ == 0) return too_often;
-  for (const replica::member& lost : what.lost) {
-    std::vector<base::time_point>& times = losses_[lost.name];
-    times.push_back(now);
-    std::erase_if(times, [&](base::time_point at) { return at <= now - period; });
-    if (times.size() < losses_max_) continue;
-    too_often.push_back(lost);
-    losses_.erase(lost.name);
+    std::vector<replica::member> too_often;
+    if (losses_max_ == 0) return too_often;
+    for (const replica::member& lost : what.lost) {
+      std::vector<base::time_point>& times = losses_[lost.name];
+      times.push_back(now);
+      std::erase_if(times, [&](base::time_point at) { return at <= now - period; });
+      if (times.size() < losses_max_) continue;
+      too_often.push_back(lost);
+      losses_.erase(lost.name);
+    }
+    std::erase_if(losses_, [&](const auto& one) { return one.second.back() <= now - period; });
+    return too_often;
   }
-  std::erase_if(losses_, [&](const auto& one) { return one.second.back() <= now - period; });
-  return too_often;
-}
 
   [[nodiscard]] std::size_t losses_max() const { return losses_max_; }
   /// In force from the next loss on. While it was 0 nothing was counted.

@@ -64,7 +64,7 @@ void certificate_files::load_what_changed() {
 }
 
 void certificate_files::note_refused(std::int64_t begins) {
-constexpr auto tries_again_after = std::chrono::minutes(1);
+  constexpr auto tries_again_after = std::chrono::minutes(1);
   const std::chrono::seconds wait(begins - std::time(nullptr) + 1);
   retry_at_ =
       strand_.now + (begins == 0 ? tries_again_after : std::min<base::duration>(tries_again_after, wait));

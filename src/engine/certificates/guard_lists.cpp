@@ -104,7 +104,7 @@ void guard::follow_lists() {
   if (lists_file_.empty() || digests == saved_) return;
   if (const auto saved = tls::save_lists(lists_file_, all); !saved)
     return settings_.log(base::level::error,
-                  "the revocation lists in force cannot be kept for a restart: " + saved.error().text);
+                         "the revocation lists in force cannot be kept for a restart: " + saved.error().text);
   saved_ = std::move(digests);
 }
 

@@ -32,8 +32,9 @@ bool revocations::hear(net::connection_id id, const wire::message& said) {
   } else if (const auto list = spread_.handle_answer(id, *answer); !list) {
     strand_.transport->close(id, error(errc::bad_certificate, list.error().text));
   } else if (*list) {
-    strand_.work_beside([this, der = **list, teller = spread_.name_of(id)] { return guard_.learn(der, teller); },
-                      [this, id](const guard::judged_list& what) { hear_judged(id, what); });
+    strand_.work_beside(
+        [this, der = **list, teller = spread_.name_of(id)] { return guard_.learn(der, teller); },
+        [this, id](const guard::judged_list& what) { hear_judged(id, what); });
   }
   say();
   return true;

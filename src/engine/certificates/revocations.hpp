@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "engine/calls/changes.hpp"
-#include "engine/certificates/list_spread.hpp"
 #include "engine/certificates/expiry.hpp"
+#include "engine/certificates/list_spread.hpp"
 #include "engine/links/link_log.hpp"
 #include "engine/links/links.hpp"
 #include "engine/strand.hpp"
@@ -17,8 +17,8 @@ namespace hauberk::engine {
 
 class revocations : engine_part {
  public:
-  revocations(strand& strand, const links& links, const expiry& certificates,
-              link_log& link_log, changes& changes)
+  revocations(strand& strand, const links& links, const expiry& certificates, link_log& link_log,
+              changes& changes)
       : engine_part(strand),
         links_(links),
         certificates_(certificates),

@@ -93,8 +93,8 @@ delivery::~delivery() {
 }
 
 void delivery::learn(const replica::view& what) {
-// Seats of the past matter only for messages caught up on from before our own view; so many and no more.
-constexpr std::size_t senders_max = 4 * base::limits::removed_max;
+  // Seats of the past matter only for messages caught up on from before our own view; so many and no more.
+  constexpr std::size_t senders_max = 4 * base::limits::removed_max;
   if (senders_.size() > senders_max) {
     senders_.clear();  // pinned names live on in the batches that use them
     latest_sender_ = nullptr;

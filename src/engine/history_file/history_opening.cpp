@@ -14,8 +14,8 @@ namespace {
 
 std::string key_option(const std::string& path) { return "option gcache.encryption_key_file=" + path; }
 
-result<tls::secret_key> read_key(const std::string& option, const std::string& key_file, const std::string& history_path,
-                                 std::vector<std::string>& warnings) {
+result<tls::secret_key> read_key(const std::string& option, const std::string& key_file,
+                                 const std::string& history_path, std::vector<std::string>& warnings) {
   const auto read = tls::read_key_file(key_file);
   if (!read) return error(errc::bad_file, option + ": " + read.error().text);
   if (!read->warning.empty()) warnings.push_back(option + ": " + read->warning);

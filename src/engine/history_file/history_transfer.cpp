@@ -240,12 +240,12 @@ void history_transfer::read_more() {
   heard_at_ = strand_.now;
   source_->read([this, turn = turn_](past_source::portion what) {
     strand_.post([this, turn, what = std::move(what)]() mutable {
-  if (turn != turn_ || strand_.is_out) return;
-  is_reading_ = false;
-  std::ranges::move(what.records, std::back_inserter(came_));
-  is_last_ = what.is_last;
-  why_ = std::move(what.why);  // the run that this is part of hands over what came before that
-});
+      if (turn != turn_ || strand_.is_out) return;
+      is_reading_ = false;
+      std::ranges::move(what.records, std::back_inserter(came_));
+      is_last_ = what.is_last;
+      why_ = std::move(what.why);  // the run that this is part of hands over what came before that
+    });
   });
 }
 

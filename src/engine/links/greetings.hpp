@@ -19,10 +19,7 @@ namespace hauberk::engine {
 class greetings : engine_part {
  public:
   greetings(strand& strand, const submissions& submissions, const roster& roster)
-      : engine_part(strand),
-        submissions_(submissions),
-        roster_(roster),
-        entry_(settings_.entry) {}
+      : engine_part(strand), submissions_(submissions), roster_(roster), entry_(settings_.entry) {}
 
   [[nodiscard]] link::settings make() const;
   /// See `engine::set_entry`.

@@ -75,7 +75,8 @@ void sending::pack_later(const replica::send& one) {
     if (const auto id = links_.connection_of(to)) used.emplace_back(to, *id);
   if (used.empty()) return;
   ++frames_packing_;
-  strand_.transport->post_long([this, used = std::move(used), message = one.message, credit = one.credit_bytes, how = compression_]() mutable {
+  strand_.transport->post_long([this, used = std::move(used), message = one.message,
+                                credit = one.credit_bytes, how = compression_]() mutable {
     strand_.post([this, used = std::move(used), credit, frame = wire::encode(*message, how)] {
       --frames_packing_;
       if (strand_.is_out) return;

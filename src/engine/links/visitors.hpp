@@ -20,8 +20,8 @@ namespace hauberk::engine {
 
 class visitors : engine_part {
  public:
-  visitors(strand& strand, changes& changes, matrix& matrix, const self_report& report,
-           const founding& start, roster& roster, certificate_files& files, const greetings& greetings)
+  visitors(strand& strand, changes& changes, matrix& matrix, const self_report& report, const founding& start,
+           roster& roster, certificate_files& files, const greetings& greetings)
       : engine_part(strand),
         changes_(changes),
         matrix_(matrix),

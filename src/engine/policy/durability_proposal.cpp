@@ -22,7 +22,7 @@ void durability_proposal::note_members(const replica::view& now) {
 }
 
 void durability_proposal::ask(matrix& reports, bool is_able) {
-constexpr base::duration proposal_period = std::chrono::minutes(1);
+  constexpr base::duration proposal_period = std::chrono::minutes(1);
   const replica::view_ptr now = strand_.is_primary ? strand_.replica->current_view() : nullptr;
   was_durable_ = was_durable_ || (now && replica::wants_durability(now->policy.text));
   const bool is_wanted = is_able && now && !was_durable_;

@@ -5,8 +5,8 @@
 
 #include "base/format.hpp"
 #include "engine/reminders.hpp"
-#include "link/greeting.hpp"
 #include "engine/streams/stream_links.hpp"
+#include "link/greeting.hpp"
 
 namespace hauberk::engine {
 namespace {

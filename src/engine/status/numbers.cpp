@@ -1,6 +1,8 @@
 // The numbers that follow from the state of the replica, and the line that says for whom broadcasts wait.
 #include "engine/status/numbers.hpp"
 
+#include <utility>
+
 namespace hauberk::engine {
 
 void numbers::look() {
@@ -10,11 +12,11 @@ void numbers::look() {
   looked_at_ = strand_.now;
   if (now.is_throttled && !before.is_throttled) ++count.throttled_times;
   if (now.waits_for != before.waits_for) {
-  if (now.waits_for == settings_.meshing.self) ++count.awaited_times;
-  const auto view = strand_.replica->newest_view();
-  const replica::member* who = view ? view->find_process(now.waits_for) : nullptr;
-  count.waits_for = who == nullptr ? "" : who->name;
-}
+    if (now.waits_for == settings_.meshing.self) ++count.awaited_times;
+    const auto view = strand_.replica->newest_view();
+    const replica::member* who = view ? view->find_process(now.waits_for) : nullptr;
+    count.waits_for = who == nullptr ? "" : who->name;
+  }
   tell_awaited();
 }
 
@@ -47,7 +49,7 @@ std::optional<std::uint8_t> numbers::own_weight() const {
 // For whose application all wait, in words; not with every stumble. One wait is ordinary, as for a joiner.
 // It is a warning if it lasts, or comes again.
 void numbers::tell_awaited() {
-constexpr auto awaited_words_gap = std::chrono::seconds(10);
+  constexpr auto awaited_words_gap = std::chrono::seconds(10);
   const uuid& whom = count.group.waits_for;
   if (whom.is_nil() || whom == awaited_ || strand_.now < awaited_told_at_ + awaited_words_gap) {
     if (whom.is_nil()) awaited_ = {};

@@ -34,7 +34,7 @@ class self_report : engine_part {
   bool note_risk(const std::string& text) { return std::exchange(risk_, text) != text; }
   [[nodiscard]] wire::node_report make() const;
 
-  std::string problem;  ///< see `group::report_problem`
+  std::string problem;     ///< see `group::report_problem`
   wire::task_report task;  ///< see `group::report_task`
 
  private:

@@ -208,8 +208,8 @@ result<void> byte_stream::write(std::span<const std::byte> bytes, milliseconds p
   while (!bytes.empty()) {
     const auto room = wait_room(hold, patience);
     if (!room) return room.error();
-  while (!end_ && bytes_per_second_ != 0 && std::chrono::steady_clock::now() < next_at_)
-    changed_.wait_until(hold, next_at_);
+    while (!end_ && bytes_per_second_ != 0 && std::chrono::steady_clock::now() < next_at_)
+      changed_.wait_until(hold, next_at_);
     if (!end_ && !is_finished_ && !broken_) bytes = bytes.subspan(send_part(bytes, *room));
   }
   if (end_) return failed(*end_);

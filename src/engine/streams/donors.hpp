@@ -1,14 +1,14 @@
 // The order in which a node asks members for a copy of the state.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <set>
 #include <string>
-#include <vector>
-#include <algorithm>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 namespace hauberk::engine {
 
@@ -39,8 +39,8 @@ struct donor_wishes {
 /// advanced. Names are the same everywhere, so that of equal members joiners with other names begin with
 /// other ones.
 [[nodiscard]] inline std::vector<std::string> in_order(std::vector<donor> all, const std::string& joiner,
-                                                const std::vector<std::string>& preferred,
-                                                const std::set<std::string>& failed) {
+                                                       const std::vector<std::string>& preferred,
+                                                       const std::set<std::string>& failed) {
   const auto rank = [&](const donor& one) {
     const auto at = std::ranges::find(preferred, one.name) - preferred.begin();
     return std::tuple(failed.contains(one.name), at, one.is_far, one.backlog, one.is_leader,

@@ -42,8 +42,7 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
   // Counted in looks: while the machine stalls no link can come up, so that time is not held against a donor.
   auto looks_left = first_donor_max / looks_again_after;
   const auto waits_for_first = [&] {
-    const bool has_time =
-        std::chrono::steady_clock::now() < since + patience;
+    const bool has_time = std::chrono::steady_clock::now() < since + patience;
     return has_time && !waits_.is_stopping() && looks_left-- > 0;
   };
   const auto waits_for_any = [&] {
@@ -69,8 +68,7 @@ result<stream_links::stream_ptr> state_copies::ask(const donor_wishes& wishes,
       const bool is_busy = !made && made.error().code == errc::refused;
       if (is_busy && !is_notice && settings_.waits_for_donors) since = std::chrono::steady_clock::now();
       if (is_busy || (made && is_notice) || own_standing() != standing::outside)  // a live group
-        end = std::min(since + patience,
-                       std::chrono::steady_clock::now() + timeout);
+        end = std::min(since + patience, std::chrono::steady_clock::now() + timeout);
       else
         silent.insert(name);
       refusals[name] = !made ? made.error().text : name + (is_notice ? " is not chosen" : " offers none");
