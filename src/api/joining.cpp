@@ -12,6 +12,7 @@
 #include "api/events.hpp"
 #include "api/group_impl.hpp"
 #include "api/guarded.hpp"
+#include "api/held_engine.hpp"
 #include "api/options/server_profile.hpp"
 #include "api/options/values.hpp"
 #include "base/limits.hpp"

@@ -19,8 +19,8 @@ namespace hauberk::engine {
 [[nodiscard]] result<replica::change> evict(const replica::view& in, const std::string& name,
                                             const std::string& why, bool is_known);
 
-/// For a visitor's wish that begins with `member=NAME`. Then comes what is to be done:
-/// `evict=WHY`, `allow=yes`, `lead=yes` or `weight=NUMBER`. Errors: bad_option.
+/// For a visitor's wish that begins with `member=NAME`. Then comes what is to be done: `evict=WHY`,
+/// `allow=yes`, `lead=yes` or `weight=NUMBER`. Errors: bad_option.
 [[nodiscard]] result<replica::change> change_of_member(const replica::view& in, const wish& wanted,
                                                        bool is_known);
 
