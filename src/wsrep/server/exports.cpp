@@ -15,6 +15,12 @@ bool is_called_like_mariadb() {
   return program.starts_with("mariadbd") || program.starts_with("mysqld");
 }
 
+/// They get that of the connection without a name. Null if the server does not tell.
+void* filter_of_appliers(const server_exports& names) {
+  const server_exports::text unnamed{"", 0};
+  return names.find_filter == nullptr ? nullptr : names.find_filter(&unnamed);
+}
+
 }  // namespace
 
 // The name of a C++ function has the types of its arguments, so one that has changed is not found.
@@ -133,11 +139,11 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   want_for_gtids(gtids.start_position, "wsrep_start_position");
   want_for_gtids(gtids.server_id, "server_id");
   want_for_gtids(gtids.domain_variable, "wsrep_gtid_domain_id");
-  want_for_gtids(gtids.origin, "wsrep_gtid_server");
+  want_for_gtids(gtids.counter, "wsrep_gtid_server");
   want_for_gtids(gtids.take_domain, "_Z27wsrep_gtid_domain_id_updateP7sys_varP3THD13enum_var_type");
-  want_for_gtids(gtids.in_tables, "_Z23wsrep_get_SE_checkpointI19wsrep_server_gtid_tET_v");
+  want_for_gtids(gtids.read_tables, "_Z23wsrep_get_SE_checkpointI19wsrep_server_gtid_tET_v");
   want_for_gtids(gtids.read_again, "_Z15wsrep_init_gtidv");
-  want_for_gtids(gtids.last_logged, "_Z27wsrep_get_binlog_gtid_seqnoR19wsrep_server_gtid_t");
+  want_for_gtids(gtids.find_logged, "_Z27wsrep_get_binlog_gtid_seqnoR19wsrep_server_gtid_t");
   want(gtids.take_position, "_Z25wsrep_start_position_initPKc",
        "a cluster that it begins with wsrep_gtid_mode goes on from the last GTID of its binary log");
 
@@ -174,16 +180,10 @@ server_exports::server_exports(const finder& find) : is_mariadb(is_called_like_m
   ddl.is_debug_build = find("safe_mutex_lock") != nullptr;
 }
 
-// Appliers get the filter of the connection without a name.
-void* server_exports::filter_of_appliers() const {
-  const text unnamed{"", 0};
-  return find_filter == nullptr ? nullptr : find_filter(&unnamed);
-}
-
 std::optional<bool> server_exports::has_replication_filter() const {
   if (find_filter == nullptr || filters_tables == nullptr || filters_no_database == nullptr)
     return std::nullopt;
-  void* const filter = filter_of_appliers();
+  void* const filter = filter_of_appliers(*this);
   return filter != nullptr && (filters_tables(filter) || !filters_no_database(filter));
 }
 
@@ -213,7 +213,7 @@ std::vector<std::string> server_exports::bypasses() const {
         "left "
         "out is not replicated, so the servers will differ, and an SST discards it. Remove those options, "
         "unless that is what you want");
-  if (void* const filter = filter_of_appliers();
+  if (void* const filter = filter_of_appliers(*this);
       filter != nullptr && renames_no_database != nullptr && !renames_no_database(filter))
     lines.emplace_back(
         "this server has replicate_rewrite_db. It also applies the other servers' writes to the renamed "
@@ -260,6 +260,40 @@ void* server_exports::value(const void* variable, void* session) const {
 void* server_exports::global_text(const void* variable) const {
   const text none;
   return variable == nullptr ? nullptr : value_of(variable, own_session(), global_scope, &none);
+}
+
+std::optional<binlog_gtid> gtid_exports::recovered() const {
+  const std::string_view text = *start_position == nullptr ? "" : *start_position;
+  const std::size_t comma = text.find(',');
+  const auto found = comma == text.npos ? std::nullopt : binlog_gtid::parse(text.substr(comma + 1));
+  return found && found->origin.server != 0 ? found : std::nullopt;
+}
+
+void gtid_exports::set_domain(std::uint32_t domain) const {
+  *domain_variable = domain;
+  take_domain(nullptr, nullptr, 0);
+}
+
+void gtid_exports::set(const gtid_origin& to) const {
+  set_domain(to.domain);
+  if (to.server != 0) counter->server = to.server;
+}
+
+// Of the position before the comma the server makes no use once it has loaded the provider.
+bool gtid_exports::set(const binlog_gtid& to) const {
+  set(to.origin);
+  return take_position != nullptr &&
+         !take_position(("00000000-0000-0000-0000-000000000000:-1," + to.text()).c_str());
+}
+
+std::optional<binlog_gtid> gtid_exports::in_tables() const {
+  const binlog_gtid found = read_tables();
+  return found.origin.server != 0 ? std::optional(found) : std::nullopt;
+}
+
+std::uint64_t gtid_exports::last_logged() const {
+  binlog_gtid logged{origin(), 0};
+  return find_logged(&logged) ? logged.number : 0;
 }
 
 }  // namespace hauberk::wsrep

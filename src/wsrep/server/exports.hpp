@@ -16,7 +16,7 @@
 
 namespace hauberk::wsrep {
 
-/// For `wsrep_gtid_mode`.
+/// What MariaDB numbers the cluster's transactions with under `wsrep_gtid_mode`.
 struct gtid_exports {
   const bool* is_on = nullptr;
   const bool* is_new_cluster = nullptr;
@@ -24,14 +24,32 @@ struct gtid_exports {
   const char** start_position = nullptr;
   const unsigned long* server_id = nullptr;
   std::uint32_t* domain_variable = nullptr;
-  gtid_origin* origin = nullptr;  ///< what its counter begins with
+  gtid_origin* counter = nullptr;  ///< its first members
   bool (*take_domain)(void*, void*, int) = nullptr;
   bool (*take_position)(const char*) = nullptr;
-  binlog_gtid (*in_tables)() = nullptr;
+  binlog_gtid (*read_tables)() = nullptr;
+  /// Server and number from the tables, or else the last that the binary log has in the domain.
   void (*read_again)() = nullptr;
-  bool (*last_logged)(binlog_gtid* of_origin) = nullptr;
+  bool (*find_logged)(binlog_gtid* of_origin) = nullptr;
   /// The first name that is missing, apart from that of `take_position`.
   std::string lacks;
+
+  /// It is on. Nothing else may be called unless `lacks` is empty.
+  [[nodiscard]] bool has_mode() const noexcept { return is_on != nullptr && *is_on; }
+  /// What `--wsrep_start_position` has behind its comma.
+  [[nodiscard]] std::optional<binlog_gtid> recovered() const;
+  [[nodiscard]] gtid_origin origin() const noexcept { return *counter; }
+  /// As `SET GLOBAL wsrep_gtid_domain_id` does.
+  void set_domain(std::uint32_t domain) const;
+  void set(const gtid_origin& to) const;
+  /// False: this server offers no way to set the number.
+  [[nodiscard]] bool set(const binlog_gtid& to) const;
+
+  // Once its tables are open.
+  /// Of the last commit or view. Nothing after a crash whose recovery has completed a commit.
+  [[nodiscard]] std::optional<binlog_gtid> in_tables() const;
+  /// The last number of its present origin in the binary log, or 0.
+  [[nodiscard]] std::uint64_t last_logged() const;
 };
 
 /// For a server that is the replica of one outside the cluster.
@@ -166,8 +184,6 @@ struct server_exports {
   replication_exports replication;
   ddl_exports ddl;
 
-  /// Null if the server does not tell.
-  [[nodiscard]] void* filter_of_appliers() const;
   /// In its configuration. Nothing if the server does not tell.
   [[nodiscard]] std::optional<bool> has_replication_filter() const;
   /// An operator has shut clients out, or their writes would stay at this server.

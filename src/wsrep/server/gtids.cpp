@@ -18,82 +18,35 @@ std::string word_for(const recovered_position& at) {
   return to_string(at.history) + ":" + std::to_string(at.position);
 }
 
+/// Nothing is written into the counter unless the server's own function puts the domain where it is expected.
+bool has_expected_layout(const gtid_exports& counter) {
+  const std::uint32_t variable = *counter.domain_variable, before = counter.origin().domain;
+  counter.set_domain(~before);
+  const bool is_as_expected = counter.origin().domain == ~before;
+  counter.set_domain(is_as_expected ? before : variable);
+  *counter.domain_variable = variable;
+  return is_as_expected;
+}
+
 }  // namespace
-
-// ---- the server's counter ----
-
-gtid_counter::gtid_counter(gtid_exports names) : names_(std::move(names)) {
-  if (!names_.lacks.empty() || !is_on()) return;
-
-  // Nothing is written into the counter unless the server's own function puts the domain where it is
-  // expected.
-  const std::uint32_t variable = *names_.domain_variable, before = names_.origin->domain;
-  set_domain(~before);
-  const bool is_as_expected = names_.origin->domain == ~before;
-  set_domain(is_as_expected ? before : variable);
-  *names_.domain_variable = variable;
-  if (!is_as_expected) names_.lacks = "wsrep_gtid_server";
-}
-
-gtid_origin gtid_counter::configured() const noexcept {
-  return {*names_.domain_variable, static_cast<std::uint32_t>(*names_.server_id)};
-}
-
-bool gtid_counter::is_founder() const noexcept {
-  return *names_.is_new_cluster ||
-         (*names_.cluster_address != nullptr && *names_.cluster_address == std::string_view("gcomm://"));
-}
-
-std::optional<binlog_gtid> gtid_counter::recovered() const {
-  const std::string_view text = *names_.start_position == nullptr ? "" : *names_.start_position;
-  const std::size_t comma = text.find(',');
-  const auto found = comma == text.npos ? std::nullopt : binlog_gtid::parse(text.substr(comma + 1));
-  return found && found->origin.server != 0 ? found : std::nullopt;
-}
-
-void gtid_counter::set_domain(std::uint32_t domain) const {
-  *names_.domain_variable = domain;
-  names_.take_domain(nullptr, nullptr, 0);
-}
-
-void gtid_counter::set(const gtid_origin& to) const {
-  set_domain(to.domain);
-  if (to.server != 0) names_.origin->server = to.server;
-}
-
-// Of the position before the comma the server makes no use once it has loaded the provider.
-bool gtid_counter::set(const binlog_gtid& to) const {
-  set(to.origin);
-  return names_.take_position != nullptr &&
-         !names_.take_position(("00000000-0000-0000-0000-000000000000:-1," + to.text()).c_str());
-}
-
-std::optional<binlog_gtid> gtid_counter::in_tables() const {
-  const binlog_gtid found = names_.in_tables();
-  return found.origin.server != 0 ? std::optional(found) : std::nullopt;
-}
-
-std::uint64_t gtid_counter::last_logged() const {
-  binlog_gtid logged{origin(), 0};
-  return names_.last_logged(&logged) ? logged.number : 0;
-}
 
 // ---- the file ----
 
 // Copying scripts leave a file with such a name alone.
-gtids::gtids(const std::string& folder, const gtid_exports& names, logger log)
-    : path_(folder + "/hauberk.gtid.gvwstate.dat"), log_(std::move(log)), counter_(names) {
+gtids::gtids(const std::string& folder, gtid_exports names, logger log)
+    : path_(folder + "/hauberk.gtid.gvwstate.dat"), log_(std::move(log)), counter_(std::move(names)) {
   if (!is_at_work_) {
     os::remove_file(path_);  // it would be out of date when it is read again
     return;
   }
-  if (!counter_.lacks().empty())
+  if (!counter_.lacks.empty() || !has_expected_layout(counter_))
     throw std::runtime_error(
-        "this build of the server does not have " + counter_.lacks() +
+        "this build of the server does not have " + (counter_.lacks.empty() ? "wsrep_gtid_server" : counter_.lacks) +
         " as the provider expects it, so it would log other GTIDs than the rest of the cluster. It does not "
         "start with wsrep_gtid_mode=ON: turn that off, or use MariaDB 10.11 or 11.8");
-  configured_ = counter_.configured();
-  is_founder_ = counter_.is_founder();
+  configured_ = {*counter_.domain_variable, static_cast<std::uint32_t>(*counter_.server_id)};
+  const char* const address = *counter_.cluster_address;
+  is_founder_ = *counter_.is_new_cluster || (address != nullptr && address == std::string_view("gcomm://"));
   remembered_ = load();
 }
 
@@ -207,15 +160,6 @@ void gtids::follow_founder(const view_image& view) {
   counter_.set(*alone.founds_with);
 }
 
-void gtids::notice_change() {
-  const std::uint32_t was = in_force_->domain, is = counter_.origin().domain;
-  if (was != is)
-    log_(log_level::warning,
-         "wsrep_gtid_domain_id was changed from " + std::to_string(was) + " to " + std::to_string(is) +
-             " at this server. No other learns of that without a full copy: set it at each, "
-             "also at those that come back, before the next transaction");
-}
-
 void gtids::rest(const recovered_position& at) {
   if (const auto tables = is_at_work_ ? counter_.in_tables() : std::nullopt)
     save({{counter_.origin(), tables->number}, false, word_for(at)});
@@ -231,14 +175,19 @@ void gtids::pass_logged() {
 
 void gtids::before(const view_image& view) {
   if (!is_at_work_) {
-    if (counter_.lacks().empty() && counter_.is_on() && !std::exchange(has_told_, true))
+    if (counter_.lacks.empty() && counter_.has_mode() && !std::exchange(has_told_, true))
       log_(log_level::warning,
            "wsrep_gtid_mode was turned on while this server ran: it logs GTIDs in domain " +
                std::to_string(counter_.origin().domain) +
                ". Set wsrep_gtid_domain_id at each server with SET GLOBAL");
     return;
   }
-  if (in_force_) notice_change();
+  if (in_force_ && in_force_->domain != counter_.origin().domain)
+    log_(log_level::warning,
+         "wsrep_gtid_domain_id was changed from " + std::to_string(in_force_->domain) + " to " +
+             std::to_string(counter_.origin().domain) +
+             " at this server. No other learns of that without a full copy: set it at each, "
+             "also at those that come back, before the next transaction");
   if (view.status != abi::primary) return;
   // After a crash the server may have to look its GTID up in the binary log, by the domain.
   if (!in_force_ && !is_copied_) counter_.set_domain(domain_of(counter_.recovered()));

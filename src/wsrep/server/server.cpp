@@ -206,7 +206,7 @@ int server::apply(void* applier, const abi::handle& handle, std::uint32_t flags,
                   const abi::meta& about, bool& is_last) const {
   const int failure = call_.apply(applier, &handle, flags, &data, &about, &is_last);
   const bool may_have_gtid = (flags & abi::isolated) != 0 || failure != 0;
-  if (may_have_gtid && names.gtids.is_on != nullptr && *names.gtids.is_on) {
+  if (may_have_gtid && names.gtids.has_mode()) {
     std::call_once(has_looked_, [this] { gtid_number_ = names.variable("gtid_seq_no"); });
     void* const session = names.own_session();
     if (void* const number = session == nullptr ? nullptr : names.value(gtid_number_, session))
