@@ -1,12 +1,11 @@
 #include "wsrep/folder/galera_cache.hpp"
 
-#include <fcntl.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
+#include <fstream>
 #include <map>
-#include <optional>
 #include <string_view>
 
 #include "base/format.hpp"
@@ -31,43 +30,18 @@ struct entry_head {
 };
 static_assert(sizeof(entry_head) == 24);
 
-class open_file {
- public:
-  explicit open_file(const std::string& path) : file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC)) {}
-  open_file(const open_file&) = delete;
-  open_file& operator=(const open_file&) = delete;
-  ~open_file() {
-    if (file_ >= 0) ::close(file_);
-  }
-  [[nodiscard]] bool read(std::uint64_t at, void* into, std::size_t bytes) const {
-    return ::pread(file_, into, bytes, static_cast<off_t>(at)) == static_cast<ssize_t>(bytes);
-  }
-
- private:
-  int file_;
-};
-
 /// It has `key: value` on each line. Empty if there is no such file.
-std::map<std::string, std::string> preamble_of(const open_file& file) {
+std::map<std::string, std::string> preamble_of(const std::string& path) {
   std::array<char, text_bytes + 1> text{};  // ends with a zero
   std::map<std::string, std::string> fields;
-  if (!file.read(0, text.data(), text_bytes)) return fields;
+  if (!std::ifstream(path, std::ios::binary).read(text.data(), text_bytes)) return fields;
   for (const std::string_view line : base::split(text.data(), '\n'))
     if (const std::size_t colon = line.find(": "); colon != line.npos)
       fields.emplace(line.substr(0, colon), line.substr(colon + 2));
   return fields;
 }
 
-bool is_galeras(const std::string& path) { return preamble_of(open_file(path)).contains("GID"); }
-
-/// Where the oldest entry is; nothing where the cache was not closed in order at this position.
-std::optional<std::uint64_t> first_entry(const open_file& file, const recovered_position& at) {
-  auto said = preamble_of(file);
-  const std::uint64_t first = parse_seqno(said["offset"]).value_or(0);
-  const bool is_whole = said["Version"] == "2" && said["synced"] == "1" &&
-                        said["GID"] == to_string(at.history) && parse_seqno(said["seqno_max"]) == at.position;
-  return is_whole && first >= entries_start ? std::optional(first) : std::nullopt;
-}
+bool is_galeras(const std::string& path) { return preamble_of(path).contains("GID"); }
 
 /// What the entries say.
 struct findings {
@@ -75,20 +49,23 @@ struct findings {
   std::vector<position_t> memberships;  ///< positions of changes of membership
 };
 
-/// Nothing where the file is not of this kind.
-std::optional<findings> read_entries(const open_file& file, std::uint64_t first) {
+/// `first`: where the oldest entry is. They say nothing where the file is not of this kind.
+findings read_entries(const std::string& path, std::uint64_t first) {
+  std::ifstream file;
+  file.rdbuf()->pubsetbuf(nullptr, 0);  // only the heads are read
+  file.open(path, std::ios::binary);
   findings made;
   bool is_second_part = false;
   for (std::uint64_t at = first; !is_second_part || at < first;) {
     entry_head one{};
-    if (!file.read(at, &one, sizeof one)) return std::nullopt;
+    if (!file.seekg(static_cast<std::streamoff>(at)).read(reinterpret_cast<char*>(&one), sizeof one)) return {};
     if (one.bytes == 0) {
       if (is_second_part || first == entries_start) break;
       is_second_part = true;
       at = entries_start;
       continue;
     }
-    if (one.bytes < sizeof one) return std::nullopt;
+    if (one.bytes < sizeof one) return {};
     const auto position = static_cast<position_t>(std::max<std::int64_t>(one.position, 0));
     if (one.kind == membership)
       made.memberships.push_back(position);
@@ -117,7 +94,7 @@ galera_cache::galera_cache(const std::string& folder,
 bool galera_cache::exists() const { return ::access(path_.c_str(), F_OK) == 0; }
 
 bool galera_cache::was_closed_empty() const {
-  auto said = preamble_of(open_file(path_));
+  auto said = preamble_of(path_);
   return said["synced"] == "1" && said["seqno_max"] == "-1";
 }
 
@@ -126,13 +103,15 @@ void galera_cache::discard() const {
 }
 
 position_t galera_cache::last_transaction(const recovered_position& at) const {
-  const open_file file(path_);
-  const auto first = first_entry(file, at);
-  const auto found = first ? read_entries(file, *first) : std::nullopt;
-  if (!found || found->transaction == 0) return at.position;
+  auto said = preamble_of(path_);
+  const std::uint64_t first = parse_seqno(said["offset"]).value_or(0);
+  const bool was_closed_here = said["Version"] == "2" && said["synced"] == "1" &&
+                        said["GID"] == to_string(at.history) && parse_seqno(said["seqno_max"]) == at.position;
+  const findings found = was_closed_here && first >= entries_start ? read_entries(path_, first) : findings();
+  if (found.transaction == 0) return at.position;
   const auto later = static_cast<position_t>(std::ranges::count_if(
-      found->memberships, [&](position_t one) { return one > found->transaction && one <= at.position; }));
-  return found->transaction + later == at.position ? found->transaction : at.position;
+      found.memberships, [&](position_t one) { return one > found.transaction && one <= at.position; }));
+  return found.transaction + later == at.position ? found.transaction : at.position;
 }
 
 }  // namespace hauberk::wsrep

@@ -1,9 +1,9 @@
 #include "wsrep/folder/grastate_file.hpp"
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <charconv>
-#include <sstream>
 
 #include "base/format.hpp"
 #include "wsrep/os/files.hpp"
@@ -15,11 +15,7 @@ constexpr const char* own_comment = "# written by Hauberk";
 constexpr const char* last_comment = "# stopped last";
 constexpr const char* consent_key = "safe_to_bootstrap";
 
-std::string trimmed(const std::string& text) {
-  constexpr const char* blanks = " \t\r";
-  const std::size_t begin = text.find_first_not_of(blanks);
-  return begin == text.npos ? "" : text.substr(begin, text.find_last_not_of(blanks) + 1 - begin);
-}
+std::string_view trimmed(std::string_view text) { return boost::trim_copy_if(text, boost::is_any_of(" \t\r")); }
 
 // An editor may put a byte order mark first, and `echo >>` appends to a last line that has no end.
 std::string repaired(std::string text) {
@@ -42,8 +38,8 @@ std::optional<position_t> parse_seqno(std::string_view text) {
 
 std::multimap<std::string, std::string> grastate_file::lines() const {
   std::multimap<std::string, std::string> values;
-  std::istringstream text(repaired(os::read_file(path_).value_or("")));
-  for (std::string line; std::getline(text, line);) {
+  const std::string text = repaired(os::read_file(path_).value_or(""));
+  for (const std::string_view line : base::split(text, '\n')) {
     const std::size_t colon = line.find(':');
     values.emplace(trimmed(line.substr(0, colon)), colon == line.npos ? "" : trimmed(line.substr(colon + 1)));
   }
