@@ -6,7 +6,6 @@
 
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "hauberk/result.hpp"
@@ -14,27 +13,12 @@
 
 namespace hauberk::wsrep {
 
-class former_data {
- public:
-  former_data(std::string data_directory, const configuration& options)
-      : directory_(std::move(data_directory)), options_(options) {}
-
-  /// Moves the tables, InnoDB's and Aria's files and the binary logs, and returns their new directory. With
-  /// an error, which says why, all is where it was. `binary_log_index` may be empty.
-  [[nodiscard]] result<std::string> keep(std::string_view sst_method, const std::string& binary_log_index,
-                                         const std::string& time) const;
-  /// Before each SST: moves what was kept for another method. Returns the new directories.
-  [[nodiscard]] result<std::vector<std::string>> protect_from(std::string_view sst_method) const;
-  /// The names of those that exist. The server would take them for databases.
-  [[nodiscard]] std::vector<std::string> shelters() const;
-
- private:
-  /// Why the SST would destroy a part of the data all the same. Mostly empty.
-  [[nodiscard]] std::string obstacle() const;
-  [[nodiscard]] std::vector<std::string> names_to_move(const std::string& binary_log_index) const;
-
-  const std::string directory_;
-  const configuration& options_;
-};
+/// Moves the tables, InnoDB's and Aria's files and the binary logs, and returns their new directory. With an
+/// error, which says why, all is where it was. `binary_log_index` may be empty.
+[[nodiscard]] result<std::string> keep_former_data(const std::string& directory, const configuration& options, std::string_view sst_method, const std::string& binary_log_index, const std::string& time);
+/// Before each SST: moves what was kept for another method. Returns the new directories.
+[[nodiscard]] result<std::vector<std::string>> protect_former_data(const std::string& directory, std::string_view sst_method);
+/// The names of those that exist. The server would take them for databases.
+[[nodiscard]] std::vector<std::string> shelters_in(const std::string& directory);
 
 }  // namespace hauberk::wsrep

@@ -145,7 +145,7 @@ void copies::expect(const view& group) {
 
 void copies::hide_former_data() const {
   if (of_.host.names.hide_folder == nullptr) return;
-  for (const std::string& name : former_data(of_.host.tables_folder(), of_.host.configured).shelters())
+  for (const std::string& name : shelters_in(of_.host.tables_folder()))
     of_.host.names.hide_folder(name.c_str());
 }
 
@@ -156,13 +156,13 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
   const server& host = of_.host;
   if (host.names.are_tables_open() && data.sst_method != "mysqldump")
     return std::nullopt;  // no script will run
-  const former_data former(of_.host.tables_folder(), host.configured);
+  const std::string tables = host.tables_folder();
   const auto say_place = [&](const std::string& place) {
     host.log(level_of_risk(host.address),
              "the data that this server had before it joined this cluster are now in " + place +
                  ", a data directory from which MariaDB can start. Remove it when you no longer need it");
   };
-  const auto moved = former.protect_from(data.sst_method);
+  const auto moved = protect_former_data(tables, data.sst_method);
   if (!moved)
     return "this server needs an SST, which may erase the data from before it joined this cluster. Move them "
            "out of the data directory: " +
@@ -173,8 +173,8 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
   const bool has_been_member = has_position && of_.folder.with(&folder_state::has_been_member);
   const bool is_given_up = of_.folder.with(&folder_state::has_given_up);
   const bool is_of_cluster = data.history == at.history || has_been_member || is_given_up;
-  if (is_of_cluster || !has_user_tables(of_.host.tables_folder())) return std::nullopt;
-  const auto kept = former.keep(data.sst_method, host.names.binary_log_index(), time_of_day());
+  if (is_of_cluster || !has_user_tables(tables)) return std::nullopt;
+  const auto kept = keep_former_data(tables, host.configured, data.sst_method, host.names.binary_log_index(), time_of_day());
   if (!kept)
     return "this server has tables of its own, and was never in this cluster. An SST would erase them, and "
            "they "

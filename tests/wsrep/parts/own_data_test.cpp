@@ -79,7 +79,6 @@ class OwnData : public testing::Test {
 
   test::temp_dir folder_;
   configuration options_;
-  const former_data former_{folder_.path(), options_};
 };
 
 TEST_F(OwnData, AreNotThoseOfEveryInstallation) {
@@ -103,7 +102,7 @@ TEST_F(OwnData, AreReplicatedByInnodbOrByTheMode) {
 
 TEST_F(OwnData, MoveWithoutTheFilesThatTheJoinerStillNeeds) {
   add("shop/orders.frm");
-  const auto kept = former_.keep("rsync", "bin.index", "1");
+  const auto kept = keep_former_data(folder_.path(), options_, "rsync", "bin.index", "1");
   ASSERT_TRUE(kept) << kept.error().text;
   EXPECT_THAT(os::names_in(*kept),
               testing::UnorderedElementsAre("ibdata1", "ib_logfile0", "aria_log_control", "mysql", "empty",
@@ -115,20 +114,20 @@ TEST_F(OwnData, MoveWithoutTheFilesThatTheJoinerStillNeeds) {
 TEST_F(OwnData, StayIfAPartLiesElsewhere) {
   add("shop/orders.frm");
   options_.of_server = {"--innodb_log_group_home_dir=ssl"};
-  EXPECT_FALSE(former_.keep("rsync", "", "1"));
+  EXPECT_FALSE(keep_former_data(folder_.path(), options_, "rsync", "", "1"));
   options_.of_server = {"--innodb_log_group_home_dir=./"};
   add("shop/orders.isl");
-  EXPECT_FALSE(former_.keep("mariabackup", "", "1"));
+  EXPECT_FALSE(keep_former_data(folder_.path(), options_, "mariabackup", "", "1"));
   EXPECT_TRUE(has_user_tables(folder_.path()));
-  EXPECT_THAT(former_.shelters(), testing::IsEmpty());
+  EXPECT_THAT(shelters_in(folder_.path()), testing::IsEmpty());
 }
 
 TEST_F(OwnData, AreNotLeftToAnUnknownScriptLater) {
-  ASSERT_TRUE(former_.protect_from("custom"));
-  ASSERT_TRUE(former_.keep("mariabackup", "", "1"));
-  EXPECT_FALSE(former_.protect_from("custom"));
-  EXPECT_THAT(former_.protect_from("mariabackup").value(), testing::IsEmpty());
-  EXPECT_THAT(former_.protect_from("rsync").value(),
+  ASSERT_TRUE(protect_former_data(folder_.path(), "custom"));
+  ASSERT_TRUE(keep_former_data(folder_.path(), options_, "mariabackup", "", "1"));
+  EXPECT_FALSE(protect_former_data(folder_.path(), "custom"));
+  EXPECT_THAT(protect_former_data(folder_.path(), "mariabackup").value(), testing::IsEmpty());
+  EXPECT_THAT(protect_former_data(folder_.path(), "rsync").value(),
               testing::ElementsAre(folder_ / ".snapshot/former-data-1"));
 }
 
