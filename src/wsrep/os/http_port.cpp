@@ -76,14 +76,12 @@ class http_port {
     for (const int one : listeners_) all.push_back({one, POLLIN, 0});
     for (const caller& one : callers_) all.push_back({one.socket, POLLIN, 0});
     ::poll(all.data(), all.size(), look_period_ms);
-    std::deque<caller> staying;
-    for (caller& one : callers_) {
+    for (caller& one : std::exchange(callers_, {})) {
       if (serve(one))
-        staying.push_back(one);
+        callers_.push_back(one);
       else
         ::close(one.socket);
     }
-    callers_ = std::move(staying);
     for (const int one : listeners_) accept(one);
   }
 

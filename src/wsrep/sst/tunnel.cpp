@@ -60,42 +60,40 @@ void reset_connection(int socket) {
   static_cast<void>(::connect(socket, &none, sizeof none));
 }
 
-/// The first result of `use` that is not negative, of those for each address of this host.
+/// A socket for the first address of this host with which `use` succeeds, or -1.
 template <typename Use>
-int with_each_address(const std::string& host, std::uint16_t port, Use use) {
+int first_socket(const std::string& host, std::uint16_t port, Use use) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   if (::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found) != 0) return -1;
-  int outcome = -1;
-  for (const addrinfo* address = found; address != nullptr && outcome < 0; address = address->ai_next)
-    outcome = use(*address);
+  int socket = -1;
+  for (const addrinfo* address = found; address != nullptr && socket < 0; address = address->ai_next) {
+    socket = ::socket(address->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (socket >= 0 && !use(socket, *address)) ::close(std::exchange(socket, -1));
+  }
   ::freeaddrinfo(found);
-  return outcome;
+  return socket;
+}
+
+/// False if there is none.
+bool close_socket(int socket) {
+  if (socket >= 0) ::close(socket);
+  return socket >= 0;
 }
 
 int connect_to(const std::string& host, std::uint16_t port) {
-  return with_each_address(host, port, [](const addrinfo& address) {
-    const int socket = ::socket(address.ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (socket < 0) return -1;
+  return first_socket(host, port, [](int socket, const addrinfo& address) {
     const timeval for_connect{2, 0}, for_ever{};
     ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &for_connect, sizeof for_connect);
-    if (::connect(socket, address.ai_addr, address.ai_addrlen) == 0 &&
-        ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &for_ever, sizeof for_ever) == 0)
-      return socket;
-    ::close(socket);
-    return -1;
+    return ::connect(socket, address.ai_addr, address.ai_addrlen) == 0 &&
+           ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &for_ever, sizeof for_ever) == 0;
   });
 }
 
 bool is_of_this_machine(const std::string& host) {
-  return with_each_address(host, 0, [](const addrinfo& address) {
-           const int socket = ::socket(address.ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-           if (socket < 0) return -1;
-           const int bound = ::bind(socket, address.ai_addr, address.ai_addrlen);
-           ::close(socket);
-           return bound;
-         }) == 0;
+  const auto binds = [](int socket, const addrinfo& at) { return ::bind(socket, at.ai_addr, at.ai_addrlen) == 0; };
+  return close_socket(first_socket(host, 0, binds));
 }
 
 bool is_listened_on_all_addresses(std::uint16_t port) {
@@ -115,12 +113,8 @@ bool is_dialogue(const std::string& request) {
 }  // namespace
 
 bool may_need_ip6(const script_address& address) {
-  return address.host != "localhost" &&
-         with_each_address(address.host, 0, [](const addrinfo& found) {
-           const int socket =
-               found.ai_family == AF_INET6 ? ::socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0) : -1;
-           return socket < 0 ? -1 : ::close(socket);
-         }) == 0;
+  const auto is_ip6 = [](int /*socket*/, const addrinfo& found) { return found.ai_family == AF_INET6; };
+  return address.host != "localhost" && close_socket(first_socket(address.host, 0, is_ip6));
 }
 
 tunnel::~tunnel() {
@@ -153,12 +147,10 @@ result<std::uint16_t> tunnel::listen(std::function<void(const std::string&)> war
 
 void tunnel::run() {
   reading_ = std::thread([this] { read_frames(); });
-  if (listener_) accepting_ = std::thread([this] { accept_all(); });
-}
-
-void tunnel::accept_all() {
-  std::uint32_t id = text_id;
-  while (const auto socket = listener_->accept()) open(++id, *socket);
+  if (!listener_) return;
+  accepting_ = std::thread([this] {
+    for (std::uint32_t id = text_id; const auto socket = listener_->accept();) open(++id, *socket);
+  });
 }
 
 bool tunnel::open(std::uint32_t id, int socket) {
@@ -234,10 +226,7 @@ void tunnel::dismiss_script(std::chrono::milliseconds patience) const {
   if (hosts.size() > 1) hosts.pop_back();  // it may be another machine's
   for (const auto until = std::chrono::steady_clock::now() + patience;; std::this_thread::sleep_for(50ms)) {
     for (const std::string& host : hosts)
-      if (const int socket = connect_to(host, leads_to_->address.port); socket >= 0) {
-        ::close(socket);
-        return;
-      }
+      if (close_socket(connect_to(host, leads_to_->address.port))) return;
     if (std::chrono::steady_clock::now() >= until) return;
   }
 }

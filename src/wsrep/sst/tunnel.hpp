@@ -72,7 +72,6 @@ class tunnel {
     bool has_sent_end = false, has_received_end = false;
   };
 
-  void accept_all();
   void read_frames();
   bool open(std::uint32_t id, int socket);
   void close_ended();
