@@ -99,14 +99,6 @@ struct stat {
 };
 
 using log_call = void (*)(log_level, const char*);
-using connected_call = int (*)(void* server, const view*);
-using view_call = int (*)(void* server, void* applier, const view*, const char* state, std::size_t);
-using copy_request_call = int (*)(void* server, void** request, std::size_t* size);
-using apply_call = int (*)(void* applier, const handle*, std::uint32_t flags, const buffer* data, const meta*,
-                           bool* is_last);
-using donate_call = int (*)(void* server, void* applier, const buffer* request, const gtid* at,
-                            const buffer* state, bool is_bypassed);
-using synced_call = int (*)(void* server);
 
 struct start {
   void* server;
@@ -115,14 +107,14 @@ struct start {
   const gtid* recovered;
   const buffer* state;
   log_call log;
-  connected_call connected;
-  view_call view;
-  copy_request_call request_copy;
+  int (*connected)(void* server, const abi::view*);
+  int (*view)(void* server, void* applier, const abi::view*, const char* state, std::size_t);
+  int (*request_copy)(void* server, void** request, std::size_t* size);
   void* encrypt;
-  apply_call apply;
+  int (*apply)(void* applier, const handle*, std::uint32_t flags, const buffer* data, const meta*, bool* is_last);
   void* unordered;
-  donate_call donate;
-  synced_call synced;
+  int (*donate)(void* server, void* applier, const buffer* request, const gtid* at, const buffer* state, bool is_bypassed);
+  int (*synced)(void* server);
 };
 
 /// The server's own list of who may connect.

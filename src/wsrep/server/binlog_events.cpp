@@ -38,19 +38,20 @@ void each_event(const abi::buffer& events, Take take) {
 /// Before the text of a query are these bytes, the session's variables, and the default database with a zero.
 constexpr std::size_t query_head_bytes = 13, variables_size_at = 11;
 
-std::string_view text_of_query(std::string_view body, std::size_t checksum_bytes) {
-  if (body.size() < query_head_bytes) return {};
-  const std::size_t database_bytes = little_endian(body.substr(8, 1)) + 1;
-  const std::size_t begin =
-      query_head_bytes + little_endian(body.substr(variables_size_at, 2)) + database_bytes;
-  if (body.size() < begin + checksum_bytes) return {};
-  return body.substr(begin, body.size() - begin - checksum_bytes);
-}
-
 struct query {
-  std::string_view body, text;
+  std::string_view body, variables, database, text;
   std::size_t checksum_bytes = 0;
 };
+
+query parse_query(std::string_view body, std::size_t checksum_bytes) {
+  if (body.size() < query_head_bytes) return {};
+  const std::string_view variables = body.substr(query_head_bytes, little_endian(body.substr(variables_size_at, 2)));
+  const std::size_t database_at = query_head_bytes + variables.size();
+  const std::string_view database = body.substr(database_at, little_endian(body.substr(8, 1)));
+  const std::size_t begin = database_at + database.size() + 1;
+  if (body.size() < begin + checksum_bytes) return {};
+  return {body, variables, database, body.substr(begin, body.size() - begin - checksum_bytes), checksum_bytes};
+}
 
 // The event that describes the format ends with the kind of the checksums, and with room for its own.
 query last_query(const abi::buffer& events) {
@@ -60,7 +61,7 @@ query last_query(const abi::buffer& events) {
   each_event(events, [&](std::size_t type, std::string_view body) {
     if (type == format_event && body.size() > crc_bytes)
       checksum_bytes = body[body.size() - crc_bytes - 1] == 1 ? crc_bytes : 0;
-    if (type == query_event) last = {body, text_of_query(body, checksum_bytes), checksum_bytes};
+    if (type == query_event) last = parse_query(body, checksum_bytes);
     if (type == compressed_query_event) last = {};
   });
   return last;
@@ -126,12 +127,9 @@ sql_text last_statement(const abi::buffer& events) {
   const query last = last_query(events);
   sql_text made{last.text};
   if (last.text.empty()) return made;
-  const std::string_view variables =
-      last.body.substr(query_head_bytes, little_endian(last.body.substr(variables_size_at, 2)));
-  made.database =
-      last.body.substr(query_head_bytes + variables.size(), little_endian(last.body.substr(8, 1)));
-  if (variables.size() > mode_code_at + mode_bytes && variables[mode_code_at] == 1)
-    made.mode = little_endian(variables.substr(mode_code_at + 1, mode_bytes));
+  made.database = last.database;
+  if (last.variables.size() > mode_code_at + mode_bytes && last.variables[mode_code_at] == 1)
+    made.mode = little_endian(last.variables.substr(mode_code_at + 1, mode_bytes));
   return made;
 }
 
@@ -164,7 +162,7 @@ std::string with_statement(const abi::buffer& events, std::string_view text,
   const auto begin = static_cast<std::size_t>(last.body.data() - all.data()) - event_head_bytes;
   std::string event(&all[begin], last.text.data());
   if (microseconds) {
-    const std::size_t size = little_endian(last.body.substr(variables_size_at, 2));
+    const std::size_t size = last.variables.size();
     const std::size_t variables_end = event_head_bytes + query_head_bytes + size;
     event.insert(variables_end, 1 + microseconds_bytes, microseconds_code);
     put_little_endian(event, variables_end + 1, microseconds_bytes, *microseconds);

@@ -7,29 +7,24 @@
 #include <utility>
 
 #include "wsrep/os/threads.hpp"
-#include "wsrep/server/local_session.hpp"
 
 namespace hauberk::wsrep {
 
-// The calling thread has a session already, so another one asks.
+// The calling thread has a session already, so another one runs it.
+bool run_locally(const server_exports& names, const std::string& statement, const local_session::row_taker& take_row) {
+  bool has_succeeded = false;
+  {
+    const os::thread running([&] { has_succeeded = local_session(names.replication).run(statement, take_row); });
+  }
+  return has_succeeded;
+}
+
 std::optional<std::vector<std::string>> values_of(const server_exports& names, const std::string& query) {
   std::vector<std::string> values;
-  bool is_answered = false;
   const auto take_row = [&](std::span<const char* const> row) {
     for (const char* const one : row) values.emplace_back(one == nullptr ? "" : one);
   };
-  {
-    const os::thread asking([&] { is_answered = local_session(names.replication).run(query, take_row); });
-  }
-  return is_answered ? std::optional(std::move(values)) : std::nullopt;
-}
-
-bool run_locally(const server_exports& names, const std::string& statement) {
-  bool has_succeeded = false;
-  {
-    const os::thread running([&] { has_succeeded = local_session(names.replication).run(statement); });
-  }
-  return has_succeeded;
+  return run_locally(names, query, take_row) ? std::optional(std::move(values)) : std::nullopt;
 }
 
 bool is_release_for_passing(std::string_view version) {

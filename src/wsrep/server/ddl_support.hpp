@@ -8,6 +8,7 @@
 
 #include "wsrep/server/ddl_kind.hpp"
 #include "wsrep/server/exports.hpp"
+#include "wsrep/server/local_session.hpp"
 
 namespace hauberk::wsrep {
 
@@ -28,7 +29,7 @@ namespace hauberk::wsrep {
 [[nodiscard]] bool has_time_limit(const server_exports& names);
 
 /// At this server alone, in another session than the calling thread's.
-[[nodiscard]] bool run_locally(const server_exports& names, const std::string& statement);
+[[nodiscard]] bool run_locally(const server_exports& names, const std::string& statement, const local_session::row_taker& take_row = {});
 
 // These ask the server by SQL, and return nothing if that fails.
 
