@@ -121,6 +121,23 @@ std::string without_withheld(std::string_view line) {
   return shown;
 }
 
+// By the name of a server, or by its `wsrep_gcomm_uuid`; an empty value lets all come back.
+result<void> evict(const std::string& whom, group& in) {
+  const auto now = in.current_view();
+  if (!now) return error(errc::not_primary, "evs.evict: this server has no group yet");
+  if (whom.empty()) {
+    for (const std::string& one : now->banned)
+      if (auto done = in.allow(one); !done) return done;
+    return {};
+  }
+  const auto is_it = [&](const member& one) {
+    return one.name == whom || to_string(server_card::of(one).server) == whom;
+  };
+  const auto found = std::ranges::find_if(now->members, is_it);
+  return in.evict(found == now->members.end() ? whom : found->name,
+                  "it was named in evs.evict; SET GLOBAL wsrep_provider_options='evs.evict=' ends that");
+}
+
 }  // namespace
 
 std::vector<std::pair<std::string, std::string>> split_options(std::string_view text) {
@@ -182,23 +199,6 @@ live_options::live_options(std::string_view at_start) : at_start_(without_withhe
 void live_options::expect(std::string of_group) {
   const std::lock_guard hold(mutex_);
   expected_ = std::move(of_group);
-}
-
-// By the name of a server, or by its `wsrep_gcomm_uuid`; an empty value lets all come back.
-result<void> live_options::evict(const std::string& whom, group& in) {
-  const auto now = in.current_view();
-  if (!now) return error(errc::not_primary, "evs.evict: this server has no group yet");
-  if (whom.empty()) {
-    for (const std::string& one : now->banned)
-      if (auto done = in.allow(one); !done) return done;
-    return {};
-  }
-  const auto is_it = [&](const member& one) {
-    return one.name == whom || to_string(server_card::of(one).server) == whom;
-  };
-  const auto found = std::ranges::find_if(now->members, is_it);
-  return in.evict(found == now->members.end() ? whom : found->name,
-                  "it was named in evs.evict; SET GLOBAL wsrep_provider_options='evs.evict=' ends that");
 }
 
 result<void> live_options::set(std::string_view assignments, group& in) {

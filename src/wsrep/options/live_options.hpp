@@ -52,8 +52,6 @@ class live_options {
   void set_optimistic(bool is_so) noexcept { is_optimistic_ = is_so; }
 
  private:
-  static result<void> evict(const std::string& whom, group& in);
-
   mutable os::mutex mutex_;
   std::map<std::string, std::string> own_;  // not the group's
   std::map<std::string, std::string> lasting_;

@@ -52,10 +52,6 @@ std::optional<std::string> default_name(const config& how, const server& from) {
   return *how.get("node.name") == from.card.name ? std::optional(from.card.name) : std::nullopt;
 }
 
-std::string with_suffix(const std::string& name) {
-  return fmt::format("{}{}{:08x}", name, suffix_mark, os::random_number());
-}
-
 /// Ends a `join` under a name that this folder never had, as soon as a peer shows that others have it, too.
 /// The group's own refusal is not enough: if the namesake is down, this server would pass for it.
 class namesake_watch {
@@ -134,7 +130,7 @@ result<group> join_with_unique_name(const std::string& settings, const server& f
     if (const auto saved = save_name(from, *name); !saved) from.log(log_level::warning, saved.error().text);
   if (joined || joined.error().code != errc::name_in_use) return joined;
 
-  const std::string other = with_suffix(*name);
+  const std::string other = fmt::format("{}{}{:08x}", *name, suffix_mark, os::random_number());
   if (const auto saved = save_name(from, other); !saved) return saved.error();
   from.log(log_level::info, "another server has the host name " + from.card.name +
                                 ", too: this one is called " + other +
