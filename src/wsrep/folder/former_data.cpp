@@ -70,9 +70,11 @@ std::vector<std::string> names_to_move(const std::string& directory, const std::
 
 }  // namespace
 
-result<std::string> keep_former_data(const std::string& directory, const configuration& options, std::string_view sst_method, const std::string& binary_log_index,
-                                      const std::string& time) {
-  if (const std::string why = obstacle_to_keeping(directory, options); !why.empty()) return error(errc::bad_option, why);
+result<std::string> keep_former_data(const std::string& directory, const configuration& options,
+                                     std::string_view sst_method, const std::string& binary_log_index,
+                                     const std::string& time) {
+  if (const std::string why = obstacle_to_keeping(directory, options); !why.empty())
+    return error(errc::bad_option, why);
   const auto shelter = prepare_shelter(directory, sst_method);
   if (!shelter) return shelter.error();
   const std::string kept = fmt::format("{}/{}{}", *shelter, kept_prefix, time);
@@ -93,7 +95,8 @@ result<std::string> keep_former_data(const std::string& directory, const configu
 }
 
 // A dump touches no files.
-result<std::vector<std::string>> protect_former_data(const std::string& directory, std::string_view sst_method) {
+result<std::vector<std::string>> protect_former_data(const std::string& directory,
+                                                     std::string_view sst_method) {
   std::vector<std::string> moved;
   if (sst_method == "mysqldump") return moved;
   for (const std::string& present : shelters_in(directory)) {

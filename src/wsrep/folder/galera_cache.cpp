@@ -58,7 +58,8 @@ findings read_entries(const std::string& path, std::uint64_t first) {
   bool is_second_part = false;
   for (std::uint64_t at = first; !is_second_part || at < first;) {
     entry_head one{};
-    if (!file.seekg(static_cast<std::streamoff>(at)).read(reinterpret_cast<char*>(&one), sizeof one)) return {};
+    if (!file.seekg(static_cast<std::streamoff>(at)).read(reinterpret_cast<char*>(&one), sizeof one))
+      return {};
     if (one.bytes == 0) {
       if (is_second_part || first == entries_start) break;
       is_second_part = true;
@@ -106,7 +107,8 @@ position_t galera_cache::last_transaction(const recovered_position& at) const {
   auto said = preamble_of(path_);
   const std::uint64_t first = parse_seqno(said["offset"]).value_or(0);
   const bool was_closed_here = said["Version"] == "2" && said["synced"] == "1" &&
-                        said["GID"] == to_string(at.history) && parse_seqno(said["seqno_max"]) == at.position;
+                               said["GID"] == to_string(at.history) &&
+                               parse_seqno(said["seqno_max"]) == at.position;
   const findings found = was_closed_here && first >= entries_start ? read_entries(path_, first) : findings();
   if (found.transaction == 0) return at.position;
   const auto later = static_cast<position_t>(std::ranges::count_if(

@@ -15,7 +15,9 @@ constexpr const char* own_comment = "# written by Hauberk";
 constexpr const char* last_comment = "# stopped last";
 constexpr const char* consent_key = "safe_to_bootstrap";
 
-std::string_view trimmed(std::string_view text) { return boost::trim_copy_if(text, boost::is_any_of(" \t\r")); }
+std::string_view trimmed(std::string_view text) {
+  return boost::trim_copy_if(text, boost::is_any_of(" \t\r"));
+}
 
 // An editor may put a byte order mark first, and `echo >>` appends to a last line that has no end.
 std::string repaired(std::string text) {

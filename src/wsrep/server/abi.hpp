@@ -111,9 +111,11 @@ struct start {
   int (*view)(void* server, void* applier, const abi::view*, const char* state, std::size_t);
   int (*request_copy)(void* server, void** request, std::size_t* size);
   void* encrypt;
-  int (*apply)(void* applier, const handle*, std::uint32_t flags, const buffer* data, const meta*, bool* is_last);
+  int (*apply)(void* applier, const handle*, std::uint32_t flags, const buffer* data, const meta*,
+               bool* is_last);
   void* unordered;
-  int (*donate)(void* server, void* applier, const buffer* request, const gtid* at, const buffer* state, bool is_bypassed);
+  int (*donate)(void* server, void* applier, const buffer* request, const gtid* at, const buffer* state,
+                bool is_bypassed);
   int (*synced)(void* server);
 };
 

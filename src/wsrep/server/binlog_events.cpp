@@ -45,12 +45,14 @@ struct query {
 
 query parse_query(std::string_view body, std::size_t checksum_bytes) {
   if (body.size() < query_head_bytes) return {};
-  const std::string_view variables = body.substr(query_head_bytes, little_endian(body.substr(variables_size_at, 2)));
+  const std::string_view variables =
+      body.substr(query_head_bytes, little_endian(body.substr(variables_size_at, 2)));
   const std::size_t database_at = query_head_bytes + variables.size();
   const std::string_view database = body.substr(database_at, little_endian(body.substr(8, 1)));
   const std::size_t begin = database_at + database.size() + 1;
   if (body.size() < begin + checksum_bytes) return {};
-  return {body, variables, database, body.substr(begin, body.size() - begin - checksum_bytes), checksum_bytes};
+  return {body, variables, database, body.substr(begin, body.size() - begin - checksum_bytes),
+          checksum_bytes};
 }
 
 // The event that describes the format ends with the kind of the checksums, and with room for its own.

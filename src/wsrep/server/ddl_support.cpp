@@ -11,10 +11,12 @@
 namespace hauberk::wsrep {
 
 // The calling thread has a session already, so another one runs it.
-bool run_locally(const server_exports& names, const std::string& statement, const local_session::row_taker& take_row) {
+bool run_locally(const server_exports& names, const std::string& statement,
+                 const local_session::row_taker& take_row) {
   bool has_succeeded = false;
   {
-    const os::thread running([&] { has_succeeded = local_session(names.replication).run(statement, take_row); });
+    const os::thread running(
+        [&] { has_succeeded = local_session(names.replication).run(statement, take_row); });
   }
   return has_succeeded;
 }

@@ -29,7 +29,8 @@ namespace hauberk::wsrep {
 [[nodiscard]] bool has_time_limit(const server_exports& names);
 
 /// At this server alone, in another session than the calling thread's.
-[[nodiscard]] bool run_locally(const server_exports& names, const std::string& statement, const local_session::row_taker& take_row = {});
+[[nodiscard]] bool run_locally(const server_exports& names, const std::string& statement,
+                               const local_session::row_taker& take_row = {});
 
 // These ask the server by SQL, and return nothing if that fails.
 

@@ -24,7 +24,7 @@ struct gtid_exports {
   const char** start_position = nullptr;
   const unsigned long* server_id = nullptr;
   std::uint32_t* domain_variable = nullptr;
-  gtid_origin* counter = nullptr;  ///< its first members
+  gtid_origin* counter = nullptr;  ///< what its counter begins with
   bool (*take_domain)(void*, void*, int) = nullptr;
   bool (*take_position)(const char*) = nullptr;
   binlog_gtid (*read_tables)() = nullptr;

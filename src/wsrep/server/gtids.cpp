@@ -41,7 +41,8 @@ gtids::gtids(const std::string& folder, gtid_exports names, logger log)
   }
   if (!counter_.lacks.empty() || !has_expected_layout(counter_))
     throw std::runtime_error(
-        "this build of the server does not have " + (counter_.lacks.empty() ? "wsrep_gtid_server" : counter_.lacks) +
+        "this build of the server does not have " +
+        (counter_.lacks.empty() ? "wsrep_gtid_server" : counter_.lacks) +
         " as the provider expects it, so it would log other GTIDs than the rest of the cluster. It does not "
         "start with wsrep_gtid_mode=ON: turn that off, or use MariaDB 10.11 or 11.8");
   configured_ = {*counter_.domain_variable, static_cast<std::uint32_t>(*counter_.server_id)};

@@ -174,7 +174,8 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
   const bool is_given_up = of_.folder.with(&folder_state::has_given_up);
   const bool is_of_cluster = data.history == at.history || has_been_member || is_given_up;
   if (is_of_cluster || !has_user_tables(tables)) return std::nullopt;
-  const auto kept = keep_former_data(tables, host.configured, data.sst_method, host.names.binary_log_index(), time_of_day());
+  const auto kept = keep_former_data(tables, host.configured, data.sst_method, host.names.binary_log_index(),
+                                     time_of_day());
   if (!kept)
     return "this server has tables of its own, and was never in this cluster. An SST would erase them, and "
            "they "

@@ -92,7 +92,9 @@ int connect_to(const std::string& host, std::uint16_t port) {
 }
 
 bool is_of_this_machine(const std::string& host) {
-  const auto binds = [](int socket, const addrinfo& at) { return ::bind(socket, at.ai_addr, at.ai_addrlen) == 0; };
+  const auto binds = [](int socket, const addrinfo& at) {
+    return ::bind(socket, at.ai_addr, at.ai_addrlen) == 0;
+  };
   return close_socket(first_socket(host, 0, binds));
 }
 
