@@ -1,7 +1,6 @@
 #include "wsrep/folder/grastate_file.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/trim.hpp>
 #include <cctype>
 #include <charconv>
 
@@ -16,7 +15,9 @@ constexpr const char* last_comment = "# stopped last";
 constexpr const char* consent_key = "safe_to_bootstrap";
 
 std::string_view trimmed(std::string_view text) {
-  return boost::trim_copy_if(text, boost::is_any_of(" \t\r"));
+  constexpr const char* blanks = " \t\r";
+  const std::size_t begin = text.find_first_not_of(blanks);
+  return begin == text.npos ? "" : text.substr(begin, text.find_last_not_of(blanks) + 1 - begin);
 }
 
 // An editor may put a byte order mark first, and `echo >>` appends to a last line that has no end.
