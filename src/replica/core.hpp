@@ -65,6 +65,14 @@
 
 namespace hauberk::replica {
 
+/// Lambdas as one visitor of a variant.
+template <typename... Each>
+struct by_kind : Each... {
+  using Each::operator()...;
+};
+template <typename... Each>
+by_kind(Each...) -> by_kind<Each...>;
+
 /// See `replica`, whose calls these are. A call that concerns only one part goes straight to that one.
 class core {
   friend class replica;
@@ -103,12 +111,12 @@ class core {
     if (storing_.handle_file(std::move(state), answers)) end_calm();
     if (!is_calm() && !my_.is_gone() && !my_.is_idle()) judge_primacy();
   }
-  /// Every input begins with one of these two.
-  void advance(time_point now) {
+  /// Every input begins with one of these two. They return this object, which then takes the input.
+  core& advance(time_point now) {
     end_calm();
-    advance_for_commit(now);
+    return advance_for_commit(now);
   }
-  void advance_for_commit(time_point now);
+  core& advance_for_commit(time_point now);
   [[nodiscard]] bool is_calm() const;
 
   void flush();

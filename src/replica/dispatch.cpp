@@ -5,8 +5,6 @@
 #include <utility>
 #include <variant>
 
-#include "replica/by_kind.hpp"
-
 namespace hauberk::replica {
 
 namespace {

@@ -10,13 +10,14 @@
 
 namespace hauberk::replica {
 
-void core::advance_for_commit(time_point now) {
-  if (now <= my_.now) return;  // one reading of the clock serves a whole batch of inputs
+core& core::advance_for_commit(time_point now) {
+  if (now <= my_.now) return *this;  // one reading of the clock serves a whole batch of inputs
   my_.now = now;
   pledges_.date();
   grants_.expire();
   flow_.begin_moment();
   if (!is_calm()) consider_time();
+  return *this;
 }
 
 void core::flush() {

@@ -13,95 +13,60 @@ replica::replica(replica&&) noexcept = default;
 replica& replica::operator=(replica&&) noexcept = default;
 replica::~replica() = default;
 
-void replica::bootstrap(time_point now, const beginning& how) {
-  core_->advance(now);
-  core_->bootstrap(how);
-}
-void replica::join_group(time_point now, recovered_position from) {
-  core_->advance(now);
-  core_->join_group(from);
-}
+void replica::bootstrap(time_point now, const beginning& how) { core_->advance(now).bootstrap(how); }
+void replica::join_group(time_point now, recovered_position from) { core_->advance(now).join_group(from); }
 result<std::uint64_t> replica::broadcast(time_point now, std::vector<base::buffer> payloads) {
-  core_->advance_for_commit(now);
-  return core_->broadcast(std::move(payloads));
+  return core_->advance_for_commit(now).broadcast(std::move(payloads));
 }
-void replica::leave_group(time_point now) {
-  core_->advance(now);
-  core_->leave_group();
-}
+void replica::leave_group(time_point now) { core_->advance(now).leave_group(); }
 void replica::part(time_point now, errc reason, std::string why) {
-  core_->advance(now);
-  core_->farewell(reason, std::move(why));
+  core_->advance(now).farewell(reason, std::move(why));
 }
 result<void> replica::force(time_point now, const force_order& order) {
-  core_->advance(now);
-  return core_->force(order);
+  return core_->advance(now).force(order);
 }
-void replica::fence(time_point now, std::uint64_t id) {
-  core_->advance_for_commit(now);
-  core_->fence(id);
-}
-void replica::renew_fence_lease(time_point now) {
-  core_->advance(now);
-  core_->fences_.renew_lease();
-}
+void replica::fence(time_point now, std::uint64_t id) { core_->advance_for_commit(now).fence(id); }
+void replica::renew_fence_lease(time_point now) { core_->advance(now).fences_.renew_lease(); }
 void replica::note_leased_fences(std::uint64_t count) { core_->note_leased_fences(count); }
-void replica::tune(time_point now, const settings& how) {
-  core_->advance(now);
-  core_->tune(how);
-}
+void replica::tune(time_point now, const settings& how) { core_->advance(now).tune(how); }
 void replica::ask(time_point now, std::uint64_t id, change what) {
-  core_->advance(now);
-  core_->requests_.ask(id, std::move(what));
+  core_->advance(now).requests_.ask(id, std::move(what));
 }
 void replica::handle_link_up(time_point now, uuid process, std::string name, std::uint8_t segment) {
-  core_->advance(now);
-  core_->handle_link_up(process, std::move(name), segment);
+  core_->advance(now).handle_link_up(process, std::move(name), segment);
 }
 void replica::handle_link_down(time_point now, uuid process) {
-  core_->advance(now);
-  core_->handle_link_down(process);
+  core_->advance(now).handle_link_down(process);
 }
-void replica::handle_refused(time_point now, uuid process) {
-  core_->advance(now);
-  core_->handle_refused(process);
-}
+void replica::handle_refused(time_point now, uuid process) { core_->advance(now).handle_refused(process); }
 void replica::handle_message(time_point now, uuid from, const envelope& message) {
-  core_->advance_for_commit(now);
-  core_->handle_message(from, message);
+  core_->advance_for_commit(now).handle_message(from, message);
 }
 void replica::handle_written(time_point now, uuid process, std::uint64_t bytes) {
-  core_->advance_for_commit(now);
-  core_->handle_written(process, bytes);
+  core_->advance_for_commit(now).handle_written(process, bytes);
 }
 void replica::handle_recorded(time_point now, std::uint64_t number) {
-  core_->advance(now);
-  core_->handle_recorded(number);
+  core_->advance(now).handle_recorded(number);
 }
 void replica::handle_policy_proof(time_point now, std::uint64_t prepared_in, proof state, std::string text) {
-  core_->advance(now);
-  core_->rollout_.note_own(prepared_in, state, std::move(text));
+  core_->advance(now).rollout_.note_own(prepared_in, state, std::move(text));
 }
 void replica::set_first_policy(std::string text) { core_->my_.identity.policy.text = std::move(text); }
 void replica::await_keepers(std::vector<std::string> names) {
   core_->keeper_changes_.await(std::move(names));
 }
 void replica::handle_unlinked_group(time_point now, time_point until) {
-  core_->advance(now);
-  core_->claims_.note_unlinked_group(until);
+  core_->advance(now).claims_.note_unlinked_group(until);
 }
 bool replica::handle_past(time_point now, const past& what) {
-  core_->advance(now);
-  return core_->catch_up_.take(what);
+  return core_->advance(now).catch_up_.take(what);
 }
 bool replica::has_room_for_past() const { return core_->catch_up_.has_room(); }
 void replica::handle_past_end(time_point now, const uuid& history) {
-  core_->advance(now);
-  core_->handle_past_end(history);
+  core_->advance(now).handle_past_end(history);
 }
 void replica::handle_file(time_point now, file_state state, std::uint64_t answers) {
-  core_->advance_for_commit(now);
-  core_->handle_file(std::move(state), answers);
+  core_->advance_for_commit(now).handle_file(std::move(state), answers);
 }
 void replica::handle_first_unsaved(position_t position) { core_->storing_.note_first_unsaved(position); }
 position_t replica::safe_without_arbitrators() const { return core_->storing_.safe_without_arbitrators(); }
@@ -115,19 +80,14 @@ std::optional<past> replica::next_past(position_t after, std::optional<position_
 }
 file_comparison replica::compare(const file_state& file) const { return core_->history_feed_.compare(file); }
 void replica::handle_time(time_point now) { core_->advance_for_commit(now); }
-void replica::flush(time_point now) {
-  core_->advance_for_commit(now);
-  core_->flush();
-}
+void replica::flush(time_point now) { core_->advance_for_commit(now).flush(); }
 std::optional<effect> replica::next_effect() { return core_->out_.next_effect(); }
 std::optional<event> replica::next_event(time_point now) {
-  core_->advance_for_commit(now);
-  return core_->delivery_.next();
+  return core_->advance_for_commit(now).delivery_.next();
 }
 void replica::next_messages(time_point now, std::size_t count_max, std::uint64_t bytes_max,
                             message_run& into) {
-  core_->advance_for_commit(now);
-  core_->delivery_.next_messages(count_max, bytes_max, into);
+  core_->advance_for_commit(now).delivery_.next_messages(count_max, bytes_max, into);
 }
 std::optional<event> replica::next_answer() { return core_->out_.next_answer(); }
 time_point replica::next_deadline() const { return core_->next_deadline(); }

@@ -10,7 +10,6 @@
 #include <variant>
 
 #include "base/assert.hpp"
-#include "replica/by_kind.hpp"
 #include "replica/recovery/obstacles.hpp"
 #include "replica/write_ahead.hpp"
 
