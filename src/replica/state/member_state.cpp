@@ -67,11 +67,6 @@ bool member_state::lacks_its_view(const member& m) const {
   return m.arbitrator && m.catching_up && views.newest_at < log.start() && !history.holdings.contains(m.seat);
 }
 
-const peer* member_state::find_peer(const uuid& process) const {
-  const auto at = peers.find(process);
-  return at == peers.end() ? nullptr : &at->second;
-}
-
 const peer* member_state::find_seated(const seat_id& whose) const {
   const peer* p = find_peer(whose.process);
   return p != nullptr && p->seat == whose.number ? p : nullptr;

@@ -173,7 +173,7 @@ struct member_state : role_state, log_state {
   [[nodiscard]] position_t held_by_holders() const;
 
   // ---- the others ----
-  [[nodiscard]] const peer* find_peer(const uuid& process) const;
+  [[nodiscard]] const peer* find_peer(const uuid& process) const { return peers.find(process); }
   /// Null also if its process is known by another seat.
   [[nodiscard]] const peer* find_seated(const seat_id& whose) const;
   [[nodiscard]] bool is_leader_in_reach() const;

@@ -62,9 +62,30 @@ struct peer : known_process {
 class peer_table {
  public:
   /// A process that never had a link with me.
-  peer& add(const uuid& process, std::string name);
+  peer& add(const uuid& process, std::string name) {
+    const auto [at, is_new] = all_.try_emplace(process);
+    peer& p = at->second;
+    p.name = std::move(name);
+    if (!is_new) return p;
+    p.process = process;
+    p.process_serial = p.link_serial = ++serials_;
+    p.slot = static_cast<std::uint32_t>(all_.size() - 1);
+    if (!free_slots_.empty()) {
+      p.slot = free_slots_.back();
+      free_slots_.pop_back();
+    }
+    return p;
+  }
   /// What was known about its last link is forgotten.
-  peer& link_up(const uuid& process, std::string name, time_point now, std::uint8_t segment = 0);
+  peer& link_up(const uuid& process, std::string name, time_point now, std::uint8_t segment = 0) {
+    peer& p = add(process, std::move(name));
+    p = peer(static_cast<known_process&&>(p));
+    p.link_serial = ++serials_;
+    p.segment = segment;
+    p.is_up = true;
+    p.last_frame_at = now;
+    return p;
+  }
   static void link_down(peer& p) { p.is_up = false; }
   /// A frame of that seat has come, which is not older than `peer::seat`. True if it is newer.
   static bool note_frame(peer& p, std::uint32_t seat, time_point now) {
@@ -75,14 +96,17 @@ class peer_table {
   static bool note_history(peer& p, const uuid& history) {
     return std::exchange(p.history, history) != history;
   }
-  void erase(const peer& p);
+  void erase(const peer& p) {
+    free_slots_.push_back(p.slot);
+    all_.erase(all_.find(p.process));
+  }
 
   /// Null when it is not known.
-  [[nodiscard]] peer* edit(const uuid& process) {
+  [[nodiscard]] const peer* find(const uuid& process) const {
     const auto at = all_.find(process);
     return at == all_.end() ? nullptr : &at->second;
   }
-  [[nodiscard]] auto find(const uuid& process) const { return all_.find(process); }
+  [[nodiscard]] peer* edit(const uuid& process) { return const_cast<peer*>(find(process)); }
   [[nodiscard]] const peer& at(const uuid& process) const { return all_.at(process); }
   [[nodiscard]] std::size_t size() const { return all_.size(); }
   auto begin() { return all_.begin(); }

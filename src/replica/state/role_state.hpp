@@ -6,6 +6,7 @@
 // `gone`.
 #pragma once
 
+#include "base/assert.hpp"
 #include "replica/replica.hpp"
 
 namespace hauberk::replica {
@@ -32,21 +33,61 @@ class role_state {
   [[nodiscard]] bool is_frozen() const { return is_frozen_; }
 
   /// With a new seat, which has no epoch yet: votes and holdings were the old seat's.
-  void become_joiner();
+  void become_joiner() {
+    HAUBERK_ASSERT(!is_gone(), "a member that is gone stays gone");
+    *this = {};
+    role_ = role::joiner;
+  }
   /// Of nobody so far, in a later epoch. A joiner stays one.
-  void become_leaderless(epoch_t later);
+  void become_leaderless(epoch_t later) {
+    HAUBERK_ASSERT(!is_idle() && !is_gone(), "only a running member has an epoch");
+    HAUBERK_ASSERT(later > epoch_, "epochs only rise");
+    if (!is_joiner()) role_ = role::follower;
+    epoch_ = later;
+    leader_ = uuid{};
+  }
   /// Of the leader of this epoch, whose log now begins like mine.
-  void become_follower(const uuid& leader);
+  void become_follower(const uuid& leader) {
+    HAUBERK_ASSERT(is_joiner() || is_follower() || is_candidate(),
+                   "a leader leaves its epoch before it follows");
+    HAUBERK_ASSERT(leader_.is_nil() || leader_ == leader, "an epoch has one leader");
+    role_ = role::follower;
+    leader_ = leader;
+    matched_ = epoch_;
+  }
   /// In an epoch that it has just entered.
-  void become_candidate();
+  void become_candidate() {
+    HAUBERK_ASSERT(is_follower() && leader_.is_nil() && matched_ < epoch_,
+                   "a follower stands, in a new epoch");
+    role_ = role::candidate;
+  }
   /// It has won the election.
-  void become_leader(const uuid& self);
+  void become_leader(const uuid& self) {
+    HAUBERK_ASSERT(is_candidate(), "only a candidate wins");
+    role_ = role::leader;
+    leader_ = self;
+    matched_ = epoch_;
+  }
   /// The leader of a new history, in which it is alone.
-  void become_founder(const uuid& self, epoch_t later);
-  void become_gone();
+  void become_founder(const uuid& self, epoch_t later) {
+    HAUBERK_ASSERT(!is_gone(), "a member that is gone stays gone");
+    HAUBERK_ASSERT(later > epoch_, "epochs only rise");
+    role_ = role::leader;
+    leader_ = self;
+    epoch_ = matched_ = later;
+    is_frozen_ = false;
+  }
+  void become_gone() {
+    HAUBERK_ASSERT(!is_gone(), "there is one farewell");
+    role_ = role::gone;
+  }
 
   /// A candidate gives up.
-  void freeze();
+  void freeze() {
+    HAUBERK_ASSERT(is_follower() || is_candidate() || is_leader(), "only a member freezes");
+    if (is_candidate()) role_ = role::follower;
+    is_frozen_ = true;
+  }
   void thaw() { is_frozen_ = false; }
 
  private:
