@@ -12,11 +12,8 @@ constexpr epoch_t epoch_leap_max = 64 * forced_step;
 }  // namespace
 
 bool is_step_of_commit(const envelope& message) {
-  const body& what = message.what;
   return !message.by.is_set() &&
-         (std::holds_alternative<data>(what) || std::holds_alternative<order>(what) ||
-          std::holds_alternative<held>(what) || std::holds_alternative<synced>(what) ||
-          std::holds_alternative<fence_request>(what) || std::holds_alternative<fence_answer>(what));
+         is_one_of<data, order, held, synced, fence_request, fence_answer>(message.what);
 }
 
 void core::handle_message(uuid from, const envelope& message) {
@@ -36,10 +33,8 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
   }
   // What follows is about one history: a peer in another one, or in none, can only greet or ask to join.
   const body& what = message.what;
-  const bool is_open = std::holds_alternative<beat>(what) || std::holds_alternative<resume>(what) ||
-                       std::holds_alternative<join>(what) || std::holds_alternative<join_refused>(what) ||
-                       std::holds_alternative<removed>(what) || std::holds_alternative<epoch_start>(what) ||
-                       std::holds_alternative<claim>(what) || std::holds_alternative<promise>(what);
+  const bool is_open =
+      is_one_of<beat, resume, join, join_refused, removed, epoch_start, claim, promise>(what);
   if (my_.is_frozen() && (!is_open || std::holds_alternative<epoch_start>(what))) return;
   if (!is_open && (!my_.in_history() || from.history != my_.history.id)) return;
   // Epochs rise by one with an election, and by `forced_step` with force. A larger step is refused: it could

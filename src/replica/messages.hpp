@@ -27,6 +27,12 @@ struct data {
   std::vector<base::buffer> payloads;
   seat_id origin{};  ///< not nil: they are this seat's, and the sender is their forwarder
 
+  /// Of the payloads.
+  [[nodiscard]] std::uint64_t bytes() const {
+    std::uint64_t sum = 0;
+    for (const base::buffer& payload : payloads) sum += payload.size();
+    return sum;
+  }
   bool operator==(const data&) const = default;
 };
 
@@ -420,6 +426,11 @@ using body = std::variant<data, order, held, beat, resume, vote_request, vote, e
                           join, join_refused, leave, removed, handover, fence_request, fence_answer, claim,
                           promise, change_request, change_answer, evict_notice, evict_consent, policy_proof,
                           synced, lease_request, lease_grant>;
+
+template <typename... Kinds>
+[[nodiscard]] bool is_one_of(const body& what) {
+  return (std::holds_alternative<Kinds>(what) || ...);
+}
 
 /// Where a message comes from and goes to that travels over a third member, because the direct link between
 /// the two is broken (PROTOCOL 13). One hop only: the middle passes on what it got from the origin itself.

@@ -6,10 +6,7 @@
 
 namespace hauberk::replica {
 
-bool is_relayed_kind(const body& what) {
-  return !std::holds_alternative<fetch>(what) && !std::holds_alternative<fetched>(what) &&
-         !std::holds_alternative<join>(what) && !std::holds_alternative<join_refused>(what);
-}
+bool is_relayed_kind(const body& what) { return !is_one_of<fetch, fetched, join, join_refused>(what); }
 
 void output::send_to(const uuid& process, body what) { send_many({process}, std::move(what), 0); }
 

@@ -184,6 +184,17 @@ std::optional<position_t> view::parts_from(const lineage& other) const {
   return parting(launches, other.launches, at);
 }
 
+void view::forget_changes() {
+  joined.clear();
+  left.clear();
+  lost.clear();
+  evicted.clear();
+  dead.clear();
+  policy.step = policy_step::none;
+  policy.culprit.clear();
+  policy.words.clear();
+}
+
 void view::add_launch(const launch& what) {
   std::erase_if(launches, [&](const launch& one) { return one.behind >= what.behind; });
   if (launches.size() >= base::limits::launches_max) launches.erase(launches.begin());
@@ -217,17 +228,10 @@ void view::return_to(const uuid& older) {
 
 view_ptr outline_of(const view& of) {
   view made = of;
-  made.joined.clear();
-  made.left.clear();
-  made.lost.clear();
-  made.evicted.clear();
+  made.forget_changes();
   made.removed.clear();
-  made.dead.clear();
   made.launches.clear();
   made.is_resumed = false;
-  made.policy.step = policy_step::none;
-  made.policy.culprit.clear();
-  made.policy.words.clear();
   made.protocol = 1;
   for (member& m : made.members) {
     m.last = 0;

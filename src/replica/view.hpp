@@ -208,6 +208,8 @@ struct view {
   [[nodiscard]] const uuid& history_at(position_t position) const;
   /// See `parting`: whether a node has followed another line of this history, or of one before it.
   [[nodiscard]] std::optional<position_t> parts_from(const lineage& other) const;
+  /// Drops what it says about the step from the view before: who has come or gone, and the step of a policy.
+  void forget_changes();
   /// Makes this the first view since a bootstrap.
   void add_launch(const launch& what);
   /// Makes this the first view of `fresh`, which shares everything up to `position` with the history so far.

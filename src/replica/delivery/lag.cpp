@@ -99,17 +99,15 @@ bool lag::are_all_standbys_slow() const {
 
 // By half of the limit: members that fall behind together, as in a long change of a schema, do not each count
 // on the other.
-bool lag::is_near(const member& m) const {
-  const peer* const other = standby(m);
-  if (other == nullptr) return false;
-  const member_delays& its = of(*other);
-  const duration since = its.lag_ms == 0 ? duration() : my_.now - other->last_beat_at;
-  return !its.is_lagging && milliseconds(its.lag_ms) + since < my_.settings.lag_max / 2;
-}
-
 bool lag::is_another_near() const {
-  return my_.views.committed &&
-         std::ranges::any_of(my_.views.committed->members, [this](const member& m) { return is_near(m); });
+  const auto is_near = [this](const member& m) {
+    const peer* const other = standby(m);
+    if (other == nullptr) return false;
+    const member_delays& its = of(*other);
+    const duration since = its.lag_ms == 0 ? duration() : my_.now - other->last_beat_at;
+    return !its.is_lagging && milliseconds(its.lag_ms) + since < my_.settings.lag_max / 2;
+  };
+  return my_.views.committed && std::ranges::any_of(my_.views.committed->members, is_near);
 }
 
 // A burst that is applied at once delays nobody.

@@ -78,7 +78,6 @@ class lag {
   /// Null unless it is another member that is heard, and takes clients.
   [[nodiscard]] const peer* standby(const member& m) const;
   [[nodiscard]] bool are_all_standbys_slow() const;
-  [[nodiscard]] bool is_near(const member& m) const;
   [[nodiscard]] bool is_another_near() const;
 
   const member_state& my_;

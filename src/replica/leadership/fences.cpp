@@ -5,7 +5,6 @@
 #include "replica/leadership/fences.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <limits>
 #include <utility>
 
@@ -116,18 +115,14 @@ void fences::answer_rounds() {
 
 /// The newest beat that a quorum has echoed in this epoch; 0 = none.
 std::uint64_t fences::echoed_by_quorum() const {
-  std::vector<std::pair<std::uint64_t, seat_id>> echoes;
-  for (const auto& [process, p] : my_.peers) {
-    if (p.echo_epoch == my_.epoch()) echoes.push_back({p.echo, {process, p.seat}});
-  }
-  std::ranges::sort(echoes, std::greater());
-  std::vector<seat_id> who{my_.self};
-  if (my_.wins(who, my_.epoch_dead)) return std::numeric_limits<std::uint64_t>::max();
-  for (const auto& [echo, seat] : echoes) {
-    who.push_back(seat);
-    if (my_.wins(who, my_.epoch_dead)) return echo;
-  }
-  return 0;
+  const auto echo_of = [&](const member& m) -> std::uint64_t {
+    if (m.seat == my_.self) return std::numeric_limits<std::uint64_t>::max();
+    const peer* p = my_.find_seated(m.seat);
+    return p != nullptr && p->echo_epoch == my_.epoch() ? p->echo : 0;
+  };
+  const view_ptr in_force = my_.committed_view(), pending = my_.pending_view();
+  const std::uint64_t echoed = in_force ? reached_by_quorum(*in_force, my_.epoch_dead, echo_of) : 0;
+  return pending ? std::min(echoed, reached_by_quorum(*pending, my_.epoch_dead, echo_of)) : echoed;
 }
 
 }  // namespace hauberk::replica

@@ -18,12 +18,6 @@ constexpr std::uint32_t piece_bytes = 64 * 1024;    ///< of a payload in one rel
 constexpr std::uint64_t window_bytes = 256 * 1024;  ///< relayed and not yet receipted
 constexpr std::uint64_t passed_on_max = 4096;       ///< control frames for one origin between two beats
 
-std::uint64_t bytes_of(const data& m) {
-  std::uint64_t bytes = 64;  // of the frame around them
-  for (const base::buffer& payload : m.payloads) bytes += payload.size();
-  return bytes;
-}
-
 /// A frame's share of what a member relays for one origin. Large orders count for more.
 std::uint64_t share_of(const body& what) {
   const auto* m = std::get_if<order>(&what);
@@ -126,7 +120,7 @@ void relaying::pump() {
   while (middle != nullptr && out_.has_credit(*middle) && data_.next < end && data_.bytes < window) {
     data m = outbox_.make_data(data_.next, data_.offset, std::min(my_.settings.chunk_bytes, piece_bytes),
                                piece_bytes);
-    const std::uint64_t bytes = bytes_of(m);
+    const std::uint64_t bytes = frame_overhead_bytes + m.bytes();
     data_.under_way.push_back({data_.next, data_.offset, bytes});
     data_.bytes += bytes;
     out_.send_relayed(*to, std::move(m), bytes);
@@ -180,7 +174,7 @@ void relaying::pass_on(const peer& by, const envelope& message) {
   std::uint64_t credit = 0;
   if (const auto* m = std::get_if<data>(&message.what)) {
     if (!out_.may_lend(*to)) return;
-    credit = bytes_of(*m);
+    credit = frame_overhead_bytes + m->bytes();
     out_.lend_credit(*to, credit);
   } else {
     routes_[by].relayed_frames += share_of(message.what);

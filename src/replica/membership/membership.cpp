@@ -102,15 +102,8 @@ std::optional<view> membership::wanted_view() {
 view membership::next_view() {
   view next = *my_.views.newest;
   ++next.number;
-  next.joined.clear();
-  next.left.clear();
-  next.lost.clear();
-  next.evicted.clear();
-  next.dead.clear();
+  next.forget_changes();
   for (member& m : next.members) m.last = my_.senders.ordered(m.seat);
-  next.policy.step = policy_step::none;
-  next.policy.culprit.clear();
-  next.policy.words.clear();
   if (next.policy.prepared.empty()) {
     next.policy.by.clear();
     next.policy.is_trial = false;

@@ -101,8 +101,7 @@ bool forwarding::is_wanted(const uuid& sender) const {
 // Nothing is kept: what a link does not take at once, its member fetches.
 void forwarding::pass_on(const peer& sender, const data& m) {
   if (!my_.is_far(sender)) return;
-  std::uint64_t bytes = 0;
-  for (const base::buffer& payload : m.payloads) bytes += payload.size();
+  const std::uint64_t bytes = m.bytes();
   const std::uint64_t credit = frame_overhead_bytes + bytes + m.payloads.size();
   std::vector<uuid> to;
   for (const auto& [process, p] : my_.peers) {

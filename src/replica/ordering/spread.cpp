@@ -232,8 +232,7 @@ void spread::pump_to(const std::vector<const peer*>& group) {
   data m =
       outbox_.make_data(behind.next, behind.offset, my_.frame_bytes_for(farthest, my_.settings.chunk_bytes),
                         my_.frame_bytes_for(farthest, my_.settings.run_bytes));
-  std::uint64_t bytes = frame_overhead_bytes;
-  for (const base::buffer& payload : m.payloads) bytes += payload.size();
+  const std::uint64_t bytes = frame_overhead_bytes + m.bytes();
   std::vector<uuid> to;
   for (const peer* p : group) {
     cursors_[*p] = behind;
@@ -249,8 +248,7 @@ void spread::pump_to(const std::vector<const peer*>& group) {
 // ones pass beside it (PROTOCOL 15). At the leader it keeps that room until it is ordered.
 bool spread::is_full_for(const sender& s, const data& m) const {
   if (!my_.is_in_newest(s.seat)) {
-    std::uint64_t bytes = m.total + m.payloads.size() * sizeof(base::buffer);
-    for (const base::buffer& payload : m.payloads) bytes += payload.size();
+    std::uint64_t bytes = m.total + m.payloads.size() * sizeof(base::buffer) + m.bytes();
     for (const sender& one : my_.senders) bytes += my_.is_in_newest(one.seat) ? 0 : one.received.footprint();
     if (bytes > my_.settings.window_bytes / 8) return true;
   }

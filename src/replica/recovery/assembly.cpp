@@ -130,12 +130,14 @@ bool assembly::is_launched_beyond_fork(const one& c) const {
   return has_own_data && !is_overruled && !contains(known, last);
 }
 
+const assembly::one* assembly::find_teller() const {
+  return find_where(
+      all_, [&](const one& c) { return c.said->known.decided == base_ || c.said->known.pending == base_; });
+}
+
 std::vector<launch> assembly::launches() const {
-  for (const one& c : all_) {
-    const record& known = c.said->known;
-    if (known.decided == base_ || known.pending == base_) return known.line.launches;
-  }
-  return {};
+  const one* teller = find_teller();
+  return teller == nullptr ? std::vector<launch>() : teller->said->known.line.launches;
 }
 
 bool assembly::find_base() {
@@ -215,12 +217,8 @@ std::string assembly::missing(reader of) const {
 }
 
 std::string_view assembly::told_by() const {
-  if (mine_ && !is_newer(base_, mine_)) return {};
-  for (const one& c : all_) {
-    const record& known = c.said->known;
-    if (known.decided == base_ || known.pending == base_) return c.name;
-  }
-  return {};
+  const one* teller = mine_ && !is_newer(base_, mine_) ? nullptr : find_teller();
+  return teller == nullptr ? std::string_view() : teller->name;
 }
 
 std::vector<assembly::one> assembly::present() const {

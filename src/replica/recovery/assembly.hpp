@@ -92,6 +92,8 @@ class assembly {
     uuid bereft;  ///< the process that came back under its name without a state file, where that will do
   };
 
+  /// The first whose claim has the base; null if there is none.
+  [[nodiscard]] const one* find_teller() const;
   /// Of the base, as far as they are known.
   [[nodiscard]] std::vector<launch> launches() const;
   static bool is_of(const one& c, const seat_id& seat);
