@@ -5,22 +5,20 @@
 #include <cstdint>
 #include <optional>
 
+#include "replica/basic_part.hpp"
 #include "replica/delivery/tickets.hpp"
 #include "replica/liveness/primacy.hpp"
 #include "replica/ordering/batching.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/founding.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class delivery {
+class delivery : private basic_part {
  public:
   delivery(const member_state& my, output& out, log_writer& log, tickets& tickets, primacy& primacy,
            const batching& batching, const founding& founding)
-      : my_(my),
-        out_(out),
+      : basic_part(my, out),
         log_(log),
         tickets_(tickets),
         primacy_(primacy),
@@ -36,8 +34,6 @@ class delivery {
   [[nodiscard]] std::uint64_t ticket_of(const entry& message);
   [[nodiscard]] event deliver(position_t at);
 
-  const member_state& my_;
-  output& out_;
   log_writer& log_;
   tickets& tickets_;
   primacy& primacy_;

@@ -5,13 +5,13 @@
 #include <cstdint>
 #include <deque>
 
-#include "replica/output.hpp"
+#include "replica/basic_part.hpp"
 
 namespace hauberk::replica {
 
-class tickets {
+class tickets : private basic_part {
  public:
-  tickets(const member_state& my, output& out) : my_(my), out_(out) { stays_.push_back({my.self}); }
+  tickets(const member_state& my, output& out) : basic_part(my, out) { stays_.push_back({my.self}); }
 
   /// For `count` broadcasts more. Returns the ticket of the first.
   std::uint64_t take(std::uint64_t count);
@@ -38,9 +38,6 @@ class tickets {
     sequence_t resolved = 0;        ///< everything up to here is resolved
     bool is_over = false;  ///< a committed view removed it: the rest of `sent` stands before that view
   };
-
-  const member_state& my_;
-  output& out_;
 
   std::deque<stay> stays_;  ///< the newest last
   std::uint64_t taken_ = 0;

@@ -6,21 +6,20 @@
 #include <string>
 #include <utility>
 
+#include "replica/basic_part.hpp"
 #include "replica/durable/file_assembly.hpp"
 #include "replica/durable/storing.hpp"
 #include "replica/membership/joining.hpp"
 #include "replica/next_step.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/claims.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class refounding {
+class refounding : private basic_part {
  public:
   refounding(const member_state& my, output& out, storing& storing, const joining& joining,
              const claims& claims)
-      : my_(my), out_(out), storing_(storing), joining_(joining), claims_(claims) {}
+      : basic_part(my, out), storing_(storing), joining_(joining), claims_(claims) {}
 
   /// This node has the promises. Its log is to be filled from its file, and then it founds.
   struct plan {
@@ -63,8 +62,6 @@ class refounding {
   [[nodiscard]] plan plan_for(const file_assembly& those, std::uint64_t number) const;
   void say_waiting(const std::string& why);
 
-  const member_state& my_;
-  output& out_;
   storing& storing_;
   const joining& joining_;
   const claims& claims_;

@@ -5,17 +5,16 @@
 #include <functional>
 #include <vector>
 
-#include "replica/output.hpp"
+#include "replica/basic_part.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class storing {
+class storing : private basic_part {
  public:
   storing(const member_state& my, output& out, log_writer& log, file_state& file)
-      : my_(my), out_(out), log_(log), file_(file) {}
+      : basic_part(my, out), log_(log), file_(file) {}
 
   /// True if it may bear on who the keepers are. Otherwise that file has only grown.
   [[nodiscard]] bool handle(const peer& from, const synced& m);
@@ -88,8 +87,6 @@ class storing {
   void consider_id();
   void ask(label_file what);
 
-  const member_state& my_;
-  output& out_;
   log_writer& log_;
   file_state& file_;
 

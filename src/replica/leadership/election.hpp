@@ -8,19 +8,18 @@
 #include <vector>
 
 #include "base/random.hpp"
+#include "replica/basic_part.hpp"
 #include "replica/leadership/pledges.hpp"
 #include "replica/next_step.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/recorder.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class election {
+class election : private basic_part {
  public:
   election(const member_state& my, output& out, const recorder& recorder, const pledges& pledges,
            std::uint64_t seed)
-      : my_(my), out_(out), recorder_(recorder), pledges_(pledges), random_(seed) {}
+      : basic_part(my, out), recorder_(recorder), pledges_(pledges), random_(seed) {}
 
   // As a voter.
   /// Answers a pre-vote, and puts off or ignores what gets no answer now. True if it is a vote to decide on.
@@ -63,8 +62,6 @@ class election {
   void give_way(const peer& to, const vote_request& m);
   [[nodiscard]] bool may_stand() const;
 
-  const member_state& my_;
-  output& out_;
   const recorder& recorder_;
   const pledges& pledges_;
 

@@ -6,21 +6,19 @@
 #include <deque>
 #include <map>
 
+#include "replica/basic_part.hpp"
 #include "replica/leadership/confirmation.hpp"
 #include "replica/leadership/pledges.hpp"
 #include "replica/leadership/read_lease.hpp"
 #include "replica/liveness/heartbeats.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class fences {
+class fences : private basic_part {
  public:
   fences(const member_state& my, output& out, heartbeats& heartbeats, pledges& pledges,
          const read_lease& read_lease, confirmation& confirmation)
-      : my_(my),
-        out_(out),
+      : basic_part(my, out),
         heartbeats_(heartbeats),
         pledges_(pledges),
         read_lease_(read_lease),
@@ -71,8 +69,6 @@ class fences {
   void open_round(const uuid& requester, std::uint64_t id);
   [[nodiscard]] std::uint64_t echoed_by_quorum() const;
 
-  const member_state& my_;
-  output& out_;
   heartbeats& heartbeats_;
   pledges& pledges_;
   const read_lease& read_lease_;

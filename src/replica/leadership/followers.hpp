@@ -1,15 +1,14 @@
 // As leader: how far each follower has been told about this epoch and its log.
 #pragma once
 
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
+#include "replica/basic_part.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class followers {
+class followers : private basic_part {
  public:
-  followers(const member_state& my, output& out) : my_(my), out_(out) {}
+  followers(const member_state& my, output& out) : basic_part(my, out) {}
 
   /// Tells `to` about this epoch. It gets entries once it has said what it holds in it.
   void send_epoch_start(const peer& to);
@@ -34,9 +33,6 @@ class followers {
     bool is_start_due = false;   ///< as soon as the view that admits it is on file
     position_t next_order = 0;
   };
-
-  const member_state& my_;
-  output& out_;
 
   per_link<cursor> cursors_;
 };

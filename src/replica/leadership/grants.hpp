@@ -5,17 +5,16 @@
 #include <map>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/leadership/pledges.hpp"
 #include "replica/liveness/heartbeats.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class grants {
+class grants : private basic_part {
  public:
   grants(const member_state& my, output& out, holder_state& holders, heartbeats& heartbeats, pledges& pledges)
-      : my_(my), out_(out), holders_(holders), heartbeats_(heartbeats), pledges_(pledges) {}
+      : basic_part(my, out), holders_(holders), heartbeats_(heartbeats), pledges_(pledges) {}
 
   /// After the log has taken it.
   void handle(const order& m, position_t end_before);
@@ -45,8 +44,6 @@ class grants {
   void take_holders(const std::vector<seat_id>& named);
   void list_holders();
 
-  const member_state& my_;
-  output& out_;
   holder_state& holders_;
   heartbeats& heartbeats_;
   pledges& pledges_;

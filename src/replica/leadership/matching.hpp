@@ -4,16 +4,15 @@
 
 #include <optional>
 
+#include "replica/basic_part.hpp"
 #include "replica/next_step.hpp"
-#include "replica/output.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class matching {
+class matching : private basic_part {
  public:
-  matching(const member_state& my, output& out, log_writer& log) : my_(my), out_(out), log_(log) {}
+  matching(const member_state& my, output& out, log_writer& log) : basic_part(my, out), log_(log) {}
 
   /// At most one of these is set; none if the message is stale or was refused.
   struct match {
@@ -31,8 +30,6 @@ class matching {
   position_t skip_to(position_t start);
   bool is_left_behind();
 
-  const member_state& my_;
-  output& out_;
   log_writer& log_;
 
   // For an arbitrator that lacks what has left the leader's window.

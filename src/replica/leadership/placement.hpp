@@ -7,20 +7,19 @@
 #include <optional>
 #include <string>
 
+#include "replica/basic_part.hpp"
 #include "replica/delivery/flow.hpp"
 #include "replica/leadership/pledges.hpp"
 #include "replica/membership/leaving.hpp"
 #include "replica/membership/requests.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class placement {
+class placement : private basic_part {
  public:
   placement(const member_state& my, output& out, pledges& pledges, const flow& flow, const leaving& leaving,
             const requests& requests)
-      : my_(my), out_(out), pledges_(pledges), flow_(flow), leaving_(leaving), requests_(requests) {}
+      : basic_part(my, out), pledges_(pledges), flow_(flow), leaving_(leaving), requests_(requests) {}
 
   /// This member has become leader.
   void begin_leading();
@@ -58,8 +57,6 @@ class placement {
   void offer_to(const seat_id& heir);
   void begin_measuring();
 
-  const member_state& my_;
-  output& out_;
   pledges& pledges_;
   const flow& flow_;
   const leaving& leaving_;

@@ -3,10 +3,9 @@
 
 #include <cstdint>
 
+#include "replica/basic_part.hpp"
 #include "replica/delivery/flow.hpp"
 #include "replica/delivery/lag.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
@@ -18,10 +17,10 @@ struct lease_use {
 /// Whether a lease saves a member's fences more time than it costs the group's commits.
 [[nodiscard]] bool is_lease_worth(const lease_use& use, duration to_leader, duration leader_to_quorum);
 
-class read_lease {
+class read_lease : private basic_part {
  public:
   read_lease(const member_state& my, output& out, const flow& flow, const lag& lag)
-      : my_(my), out_(out), flow_(flow), lag_(lag) {}
+      : basic_part(my, out), flow_(flow), lag_(lag) {}
 
   void handle(const peer& from, const lease_grant& m);
   /// So many more were asked for here: by the application, and at the leader also by other members.
@@ -46,8 +45,6 @@ class read_lease {
   void give_back();
   void send(duration pledge);
 
-  const member_state& my_;
-  output& out_;
   const flow& flow_;
   const lag& lag_;
 

@@ -8,23 +8,21 @@
 #include <optional>
 #include <utility>
 
+#include "replica/basic_part.hpp"
 #include "replica/delivery/flow.hpp"
 #include "replica/delivery/lag.hpp"
 #include "replica/leadership/pledges.hpp"
 #include "replica/ordering/forwarding.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 #include "replica/state/peers.hpp"
 
 namespace hauberk::replica {
 
-class heartbeats {
+class heartbeats : private basic_part {
  public:
   heartbeats(const member_state& my, output& out, peer_table& peers, const flow& flow, const lag& lag,
              const pledges& pledges, const forwarding& forwarding)
-      : my_(my),
-        out_(out),
+      : basic_part(my, out),
         peers_(peers),
         flow_(flow),
         lag_(lag),
@@ -87,8 +85,6 @@ class heartbeats {
   static std::optional<time_point> come_back(sent_beats& sent, std::uint64_t upto);
   [[nodiscard]] bool may_echo(const peer& p) const;
 
-  const member_state& my_;
-  output& out_;
   peer_table& peers_;
   const flow& flow_;
   const lag& lag_;

@@ -1,16 +1,15 @@
 // Whether this member is primary: a lease that a quorum renews by its echoes.
 #pragma once
 
+#include "replica/basic_part.hpp"
 #include "replica/durable/storing.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class primacy {
+class primacy : private basic_part {
  public:
   primacy(const member_state& my, output& out, primary_state& own, const storing& storing)
-      : my_(my), out_(out), own_(own), storing_(storing) {}
+      : basic_part(my, out), own_(own), storing_(storing) {}
 
   /// Computes it again, and tells the application of a change. True if the quorum of members was just lost.
   bool judge();
@@ -38,8 +37,6 @@ class primacy {
   void renew();
   void tell(bool is_primary);
 
-  const member_state& my_;
-  output& out_;
   primary_state& own_;
   const storing& storing_;
 

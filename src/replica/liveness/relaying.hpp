@@ -5,18 +5,17 @@
 #include <deque>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/ordering/outbox.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 #include "replica/state/peers.hpp"
 
 namespace hauberk::replica {
 
-class relaying {
+class relaying : private basic_part {
  public:
   relaying(const member_state& my, output& out, peer_table& peers, const outbox& outbox)
-      : my_(my), out_(out), peers_(peers), outbox_(outbox) {}
+      : basic_part(my, out), peers_(peers), outbox_(outbox) {}
 
   /// Takes a relayed message. Passes it on, or returns its origin if it is for me and counts.
   [[nodiscard]] peer* take(const peer& by, const envelope& message);
@@ -48,8 +47,6 @@ class relaying {
   [[nodiscard]] uuid choose_middle(const uuid& target, const peer* known) const;
   void pass_on(const peer& by, const envelope& message);
 
-  const member_state& my_;
-  output& out_;
   peer_table& peers_;
   const outbox& outbox_;
 

@@ -9,20 +9,19 @@
 #include <utility>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/liveness/heartbeats.hpp"
 #include "replica/membership/requests.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/founding.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class admission {
+class admission : private basic_part {
  public:
   admission(const member_state& my, output& out, founding& founding, const heartbeats& heartbeats,
             const requests& requests)
-      : my_(my), out_(out), founding_(founding), heartbeats_(heartbeats), requests_(requests) {}
+      : basic_part(my, out), founding_(founding), heartbeats_(heartbeats), requests_(requests) {}
 
   /// Returns the seats that the request proves dead; nothing if it was refused or passed over.
   [[nodiscard]] std::optional<std::vector<seat_id>> handle(const peer& from, const join& m);
@@ -73,8 +72,6 @@ class admission {
   bool refuse_join(candidate& c, errc reason, bool is_final, std::string text,
                    std::optional<position_t> shared = {}, bool keeps_files = false);
 
-  const member_state& my_;
-  output& out_;
   founding& founding_;
   const heartbeats& heartbeats_;
   const requests& requests_;

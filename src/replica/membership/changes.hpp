@@ -4,23 +4,21 @@
 
 #include <optional>
 
+#include "replica/basic_part.hpp"
 #include "replica/delivery/flow.hpp"
 #include "replica/leadership/placement.hpp"
 #include "replica/liveness/heartbeats.hpp"
 #include "replica/liveness/roll_call.hpp"
 #include "replica/membership/leaving.hpp"
 #include "replica/membership/requests.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class changes {
+class changes : private basic_part {
  public:
   changes(const member_state& my, output& out, requests& requests, roll_call& roll_call,
           heartbeats& heartbeats, const flow& flow, const leaving& leaving, placement& placement)
-      : my_(my),
-        out_(out),
+      : basic_part(my, out),
         requests_(requests),
         roll_call_(roll_call),
         heartbeats_(heartbeats),
@@ -47,8 +45,6 @@ class changes {
   void apply(const weight_change& c, view& next) const;
   void apply(const eviction& c, view& next);
 
-  const member_state& my_;
-  output& out_;
   requests& requests_;
   roll_call& roll_call_;
   heartbeats& heartbeats_;

@@ -4,20 +4,19 @@
 #include <string>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/rivals.hpp"
 #include "replica/next_step.hpp"
 #include "replica/ordering/fetching.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/recorder.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class joining {
+class joining : private basic_part {
  public:
   joining(const member_state& my, output& out, recorder& recorder, const fetching& fetching,
           const rivals& rivals)
-      : my_(my), out_(out), recorder_(recorder), fetching_(fetching), rivals_(rivals) {}
+      : basic_part(my, out), recorder_(recorder), fetching_(fetching), rivals_(rivals) {}
 
   [[nodiscard]] next_step handle(const peer& from, const join_refused& m);
 
@@ -52,8 +51,6 @@ class joining {
   [[nodiscard]] bool is_line_known() const;
   [[nodiscard]] next_step leave_line(position_t shared, std::string why);
 
-  const member_state& my_;
-  output& out_;
   recorder& recorder_;
   const fetching& fetching_;
   const rivals& rivals_;

@@ -4,21 +4,20 @@
 
 #include <map>
 
+#include "replica/basic_part.hpp"
 #include "replica/delivery/tickets.hpp"
 #include "replica/liveness/primacy.hpp"
 #include "replica/next_step.hpp"
 #include "replica/ordering/outbox.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/founding.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class leaving {
+class leaving : private basic_part {
  public:
   leaving(const member_state& my, output& out, primacy& primacy, tickets& tickets, const outbox& outbox,
           const founding& founding)
-      : my_(my), out_(out), primacy_(primacy), tickets_(tickets), outbox_(outbox), founding_(founding) {}
+      : basic_part(my, out), primacy_(primacy), tickets_(tickets), outbox_(outbox), founding_(founding) {}
 
   // This member.
   void handle(const peer& from, const evict_notice& m);
@@ -50,8 +49,6 @@ class leaving {
   /// Of this member, once its broadcasts above `last` can never come back; else null.
   [[nodiscard]] const removal* final_removal() const;
 
-  const member_state& my_;
-  output& out_;
   primacy& primacy_;
   tickets& tickets_;
   const outbox& outbox_;

@@ -3,16 +3,15 @@
 
 #include <map>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/leaving.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class outsiders {
+class outsiders : private basic_part {
  public:
   outsiders(const member_state& my, output& out, const leaving& leaving)
-      : my_(my), out_(out), leaving_(leaving) {}
+      : basic_part(my, out), leaving_(leaving) {}
 
   /// With each beat of `p`.
   void notice(const peer& p);
@@ -20,8 +19,6 @@ class outsiders {
  private:
   void notice_ancestor(const peer& p);
 
-  const member_state& my_;
-  output& out_;
   const leaving& leaving_;
 
   std::map<uuid, time_point> strangers_;  ///< of this history, but in no view that I know: since when

@@ -8,8 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
+#include "replica/basic_part.hpp"
 
 namespace hauberk::replica {
 
@@ -23,9 +22,9 @@ struct wanted_change {
   std::string text;
 };
 
-class requests {
+class requests : private basic_part {
  public:
-  requests(const member_state& my, output& out) : my_(my), out_(out) {}
+  requests(const member_state& my, output& out) : basic_part(my, out) {}
 
   void handle(const peer& from, const change_request& m);
   void handle(const peer& from, const change_answer& m);
@@ -65,9 +64,6 @@ class requests {
   void note_change(const uuid& requester, const change_request& m);
   void conclude(wanted_change what, errc end, std::string text);
   void answer(const wanted_change& what);
-
-  const member_state& my_;
-  output& out_;
 
   std::map<std::uint64_t, asked_change> asked_;  ///< by this member, unanswered
   std::deque<wanted_change> answered_;           ///< as leader; the newest last

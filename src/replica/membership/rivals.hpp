@@ -3,16 +3,16 @@
 
 #include <optional>
 
-#include "replica/output.hpp"
+#include "replica/basic_part.hpp"
 #include "replica/recovery/recorder.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class rivals {
+class rivals : private basic_part {
  public:
-  rivals(const member_state& my, output& out, recorder& recorder) : my_(my), out_(out), recorder_(recorder) {}
+  rivals(const member_state& my, output& out, recorder& recorder)
+      : basic_part(my, out), recorder_(recorder) {}
 
   /// With each beat of `p`.
   void notice(const peer& p);
@@ -20,8 +20,6 @@ class rivals {
   [[nodiscard]] bool is_beside_own_group(const peer& p) const;
 
  private:
-  const member_state& my_;
-  output& out_;
   recorder& recorder_;
 
   per_link<std::optional<time_point>> since_;

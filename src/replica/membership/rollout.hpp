@@ -6,16 +6,15 @@
 #include <optional>
 #include <string>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/requests.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class rollout {
+class rollout : private basic_part {
  public:
   rollout(const member_state& my, output& out, requests& requests)
-      : my_(my), out_(out), requests_(requests) {}
+      : basic_part(my, out), requests_(requests) {}
 
   void handle(const peer& from, const policy_proof& m);
 
@@ -62,8 +61,6 @@ class rollout {
   void drop_settled_proposals();
   [[nodiscard]] std::optional<error> supersession(const policy_change& c) const;
 
-  const member_state& my_;
-  output& out_;
   requests& requests_;
 
   policy_proof mine_{};

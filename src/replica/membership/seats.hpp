@@ -1,16 +1,15 @@
 // This member's seat: what views and others say about it, and when it is over.
 #pragma once
 
+#include "replica/basic_part.hpp"
 #include "replica/next_step.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class seats {
+class seats : private basic_part {
  public:
   seats(const member_state& my, output& out, seat_state& seat, seat_id& self)
-      : my_(my), out_(out), seat_(seat), self_(self) {}
+      : basic_part(my, out), seat_(seat), self_(self) {}
 
   [[nodiscard]] next_step handle(const peer& from, const removed& m);
   /// A beat of that process has come.
@@ -39,8 +38,6 @@ class seats {
   [[nodiscard]] bool is_being_admitted() const;
   void report_lost_messages(const view& admitting);
 
-  const member_state& my_;
-  output& out_;
   seat_state& seat_;
 
   seat_id& self_;

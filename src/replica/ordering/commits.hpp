@@ -4,20 +4,19 @@
 #include <cstdint>
 #include <optional>
 
+#include "replica/basic_part.hpp"
 #include "replica/ordering/batching.hpp"
 #include "replica/ordering/outbox.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/recorder.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class commits {
+class commits : private basic_part {
  public:
   commits(const member_state& my, output& out, history_state& history, log_writer& log, recorder& recorder,
           outbox& outbox)
-      : my_(my), out_(out), history_(history), log_(log), recorder_(recorder), outbox_(outbox) {}
+      : basic_part(my, out), history_(history), log_(log), recorder_(recorder), outbox_(outbox) {}
 
   // What others hold.
   /// False if it was refused or passed over.
@@ -55,8 +54,6 @@ class commits {
   [[nodiscard]] position_t agreed(const view& v) const;
   [[nodiscard]] bool waits_for(const peer& p, const member& m, const held& now) const;
 
-  const member_state& my_;
-  output& out_;
   history_state& history_;
   log_writer& log_;
   recorder& recorder_;

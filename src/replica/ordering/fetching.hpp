@@ -4,22 +4,21 @@
 #include <cstdint>
 #include <map>
 
+#include "replica/basic_part.hpp"
 #include "replica/next_step.hpp"
 #include "replica/ordering/forwarding.hpp"
-#include "replica/output.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 #include "replica/state/pool.hpp"
 #include "replica/state/senders.hpp"
 
 namespace hauberk::replica {
 
-class fetching {
+class fetching : private basic_part {
  public:
   fetching(const member_state& my, output& out, log_writer& log, senders& senders,
            const forwarding& forwarding)
-      : my_(my), out_(out), log_(log), senders_(senders), forwarding_(forwarding) {}
+      : basic_part(my, out), log_(log), senders_(senders), forwarding_(forwarding) {}
 
   void handle(const peer& from, const fetched& m);
 
@@ -55,8 +54,6 @@ class fetching {
   [[nodiscard]] bool comes_unasked(const peer& source, position_t at) const;
   [[nodiscard]] bool is_ahead_of_sender(position_t at) const;
 
-  const member_state& my_;
-  output& out_;
   log_writer& log_;
   senders& senders_;
   const forwarding& forwarding_;

@@ -5,15 +5,14 @@
 #include <cstdint>
 #include <vector>
 
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
+#include "replica/basic_part.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class forwarding {
+class forwarding : private basic_part {
  public:
-  forwarding(const member_state& my, output& out) : my_(my), out_(out) {}
+  forwarding(const member_state& my, output& out) : basic_part(my, out) {}
 
   /// Of its newest beat.
   void handle(const peer& from, const subscription& m);
@@ -66,9 +65,6 @@ class forwarding {
   [[nodiscard]] bool wants(const peer& p, const uuid& sender) const;
   [[nodiscard]] bool is_wanted(const uuid& sender) const;
   [[nodiscard]] bool is_resting() const { return my_.now < rests_until_; }
-
-  const member_state& my_;
-  output& out_;
 
   per_process<choice> choices_;
   per_link<subscription> heard_;

@@ -3,22 +3,20 @@
 
 #include <optional>
 
+#include "replica/basic_part.hpp"
 #include "replica/leadership/followers.hpp"
 #include "replica/liveness/deaths.hpp"
 #include "replica/ordering/batching.hpp"
 #include "replica/ordering/spread.hpp"
-#include "replica/output.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class ordering {
+class ordering : private basic_part {
  public:
   ordering(const member_state& my, output& out, log_writer& log, deaths& deaths, followers& followers,
            spread& spread, const batching& batching)
-      : my_(my),
-        out_(out),
+      : basic_part(my, out),
         log_(log),
         deaths_(deaths),
         followers_(followers),
@@ -42,8 +40,6 @@ class ordering {
   [[nodiscard]] position_t order_limit(const peer& p) const;
   [[nodiscard]] position_t announced_max() const;
 
-  const member_state& my_;
-  output& out_;
   log_writer& log_;
   deaths& deaths_;
   followers& followers_;

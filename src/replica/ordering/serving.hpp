@@ -4,15 +4,14 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
+#include "replica/basic_part.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class serving {
+class serving : private basic_part {
  public:
-  serving(const member_state& my, output& out) : my_(my), out_(out) {}
+  serving(const member_state& my, output& out) : basic_part(my, out) {}
 
   void handle(const peer& from, const fetch& m);
   /// Sends what was asked for, as far as the links take it.
@@ -39,9 +38,6 @@ class serving {
   };
 
   bool serve(const peer& p, range& asked);
-
-  const member_state& my_;
-  output& out_;
 
   per_link<range> asked_;
 };

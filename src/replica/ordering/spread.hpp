@@ -5,11 +5,10 @@
 #include <cstdint>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/ordering/batching.hpp"
 #include "replica/ordering/forwarding.hpp"
 #include "replica/ordering/outbox.hpp"
-#include "replica/output.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 #include "replica/state/senders.hpp"
 
@@ -18,12 +17,11 @@ namespace hauberk::replica {
 /// What a `resume` wants besides saying what is here.
 enum class asks { nothing, order, payloads };
 
-class spread {
+class spread : private basic_part {
  public:
   spread(const member_state& my, output& out, senders& senders, outbox& outbox, batching& batching,
          const forwarding& forwarding)
-      : my_(my),
-        out_(out),
+      : basic_part(my, out),
         senders_(senders),
         outbox_(outbox),
         batching_(batching),
@@ -86,8 +84,6 @@ class spread {
   void release_sent();
   [[nodiscard]] sequence_t first_owed_afar() const;
 
-  const member_state& my_;
-  output& out_;
   senders& senders_;
   outbox& outbox_;
   batching& batching_;

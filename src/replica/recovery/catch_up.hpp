@@ -6,22 +6,21 @@
 #include <string>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/joining.hpp"
 #include "replica/next_step.hpp"
 #include "replica/ordering/commits.hpp"
-#include "replica/output.hpp"
 #include "replica/past.hpp"
 #include "replica/recovery/recorder.hpp"
 #include "replica/state/log_writer.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class catch_up {
+class catch_up : private basic_part {
  public:
   catch_up(const member_state& my, output& out, log_writer& log, commits& commits, recorder& recorder,
            joining& joining)
-      : my_(my), out_(out), log_(log), commits_(commits), recorder_(recorder), joining_(joining) {}
+      : basic_part(my, out), log_(log), commits_(commits), recorder_(recorder), joining_(joining) {}
 
   /// This member is to found the group, and its own file has more than its application: that comes first.
   /// `upto`, `lender`: see `bring_history`. With `upto`, only the entries up to `stored` are delivered at
@@ -49,8 +48,6 @@ class catch_up {
  private:
   void append(const past& what);
 
-  const member_state& my_;
-  output& out_;
   log_writer& log_;
   commits& commits_;
   recorder& recorder_;

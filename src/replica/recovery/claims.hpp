@@ -4,21 +4,20 @@
 #include <cstdint>
 #include <memory>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/joining.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/assembly.hpp"
 #include "replica/recovery/catch_up.hpp"
 #include "replica/recovery/recorder.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class claims {
+class claims : private basic_part {
  public:
   claims(const member_state& my, output& out, const recorder& recorder, const joining& joining,
          const catch_up& catch_up)
-      : my_(my), out_(out), recorder_(recorder), joining_(joining), catch_up_(catch_up) {}
+      : basic_part(my, out), recorder_(recorder), joining_(joining), catch_up_(catch_up) {}
 
   void handle(const peer& from, const claim& m);
 
@@ -58,8 +57,6 @@ class claims {
   [[nodiscard]] bool is_seeking() const;
   void add_file(claim& to) const;
 
-  const member_state& my_;
-  output& out_;
   const recorder& recorder_;
   const joining& joining_;
   const catch_up& catch_up_;

@@ -6,19 +6,18 @@
 #include <string>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/joining.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/claims.hpp"
 #include "replica/recovery/recorder.hpp"
-#include "replica/state/member_state.hpp"
 
 namespace hauberk::replica {
 
-class founding {
+class founding : private basic_part {
  public:
   founding(const member_state& my, output& out, recorder& recorder, const joining& joining,
            const claims& claims)
-      : my_(my), out_(out), recorder_(recorder), joining_(joining), claims_(claims) {}
+      : basic_part(my, out), recorder_(recorder), joining_(joining), claims_(claims) {}
 
   // Each makes that view, for the log as it is.
   /// See `replica::bootstrap`.
@@ -41,8 +40,6 @@ class founding {
   void lose_others(view& next) const;
   uuid fresh_history();
 
-  const member_state& my_;
-  output& out_;
   recorder& recorder_;
   const joining& joining_;
   const claims& claims_;

@@ -9,15 +9,15 @@
 #include <utility>
 #include <vector>
 
-#include "replica/output.hpp"
+#include "replica/basic_part.hpp"
 
 namespace hauberk::replica {
 
-class recorder {
+class recorder : private basic_part {
  public:
   /// `past` is what the file kept of the processes before this one.
   recorder(const member_state& my, output& out, disk_state& disk, record past)
-      : my_(my), out_(out), disk_(disk), past_seats_(past.seats), known_(std::move(past)) {}
+      : basic_part(my, out), disk_(disk), past_seats_(past.seats), known_(std::move(past)) {}
 
   /// That process has a link with this one. If the file names it as a predecessor, the file is a copy of its
   /// own, and must not go on to prove it dead.
@@ -73,8 +73,6 @@ class recorder {
   [[nodiscard]] position_t messages_before(position_t at) const;
   void note_secrets(const secrets& more);
 
-  const member_state& my_;
-  output& out_;
   disk_state& disk_;
   std::vector<seat_id> past_seats_;
   record known_;

@@ -7,23 +7,22 @@
 #include <string>
 #include <vector>
 
+#include "replica/basic_part.hpp"
 #include "replica/membership/joining.hpp"
 #include "replica/next_step.hpp"
-#include "replica/output.hpp"
 #include "replica/recovery/assembly.hpp"
 #include "replica/recovery/catch_up.hpp"
 #include "replica/recovery/claims.hpp"
 #include "replica/recovery/recorder.hpp"
-#include "replica/state/member_state.hpp"
 #include "replica/state/peer_data.hpp"
 
 namespace hauberk::replica {
 
-class reforming {
+class reforming : private basic_part {
  public:
   reforming(const member_state& my, output& out, recorder& recorder, catch_up& catch_up,
             const joining& joining, const claims& claims)
-      : my_(my), out_(out), recorder_(recorder), catch_up_(catch_up), joining_(joining), claims_(claims) {}
+      : basic_part(my, out), recorder_(recorder), catch_up_(catch_up), joining_(joining), claims_(claims) {}
 
   void handle(const peer& from, const promise& m) { promises_[from].given = m.upon; }
 
@@ -68,8 +67,6 @@ class reforming {
   void bring_own();
   void follow(const reform_plan& plan);
 
-  const member_state& my_;
-  output& out_;
   recorder& recorder_;
   catch_up& catch_up_;
   const joining& joining_;
