@@ -7,10 +7,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-constexpr epoch_t epoch_leap_max = 64 * forced_step;
-}  // namespace
-
 bool is_step_of_commit(const envelope& message) {
   return !message.by.is_set() &&
          is_one_of<data, order, held, synced, fence_request, fence_answer>(message.what);
@@ -39,6 +35,7 @@ void core::take_message(peer& from, const envelope& message, bool is_relayed) {
   if (!is_open && (!my_.in_history() || from.history != my_.history.id)) return;
   // Epochs rise by one with an election, and by `forced_step` with force. A larger step is refused: it could
   // soon leave no epoch, and would stop the group for good.
+  constexpr epoch_t epoch_leap_max = 64 * forced_step;
   const auto leaps = [&]([[maybe_unused]] const auto& m) {
     if constexpr (requires { m.epoch; }) {
       if (m.epoch >= numbers_end) return true;

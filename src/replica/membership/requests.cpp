@@ -11,10 +11,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-constexpr std::size_t answers_max = 256;  ///< remembered, for those who did not get theirs
-}  // namespace
-
 std::optional<error> objection_to(const policy_change& c) {
   if (!c.text.empty() && c.text.size() <= base::limits::policy_bytes_max) return std::nullopt;
   return error(errc::refused, "a policy has 1 to " + std::to_string(base::limits::policy_bytes_max) +
@@ -107,6 +103,7 @@ void requests::conclude(wanted_change what, errc end, std::string text) {
   what.text = std::move(text);
   answer(what);
   answered_.push_back(std::move(what));
+  constexpr std::size_t answers_max = 256;  // remembered, for those who did not get theirs
   if (answered_.size() > answers_max) answered_.pop_front();
 }
 

@@ -10,10 +10,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-constexpr std::uint64_t unsaid_part = 32;  ///< of a window: more is not committed before everybody is told
-}
-
 bool commits::handle(const peer& from, const held& m) {
   const seat_id seat{from.process, from.seat};
   if (m.committed > m.upto || m.stable > m.committed ||
@@ -106,6 +102,7 @@ void commits::announce_held(batching& batches, bool awaits_sync) {
   const bool is_turn = std::exchange(said_.is_turn, false);
   const held now = holding_now();
   if (now == said_.to_all) return;
+  constexpr std::uint64_t unsaid_part = 32;  // of a window: more is not committed before everybody is told
   const bool is_for_all = is_turn || now.epoch != said_.to_all.epoch || !my_.views.newest ||
                           my_.views.newest_at > said_.to_all.committed ||
                           said_.bytes > my_.settings.window_bytes / unsaid_part;

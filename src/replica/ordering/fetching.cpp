@@ -10,14 +10,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-
-/// It is here already, in the pool and not yet in the log.
-bool is_pooled(const sender& from, sequence_t sequence) {
-  return !from.received.empty() && from.received.first() <= sequence && sequence <= from.received.have();
-}
-}  // namespace
-
 void fetching::handle(const peer& from, const fetched& m) {
   if (m.epoch != my_.epoch() || !my_.is_matched()) return;
   const bool is_donor = from.process == donor_;
@@ -48,7 +40,7 @@ void fetching::take_chunk(const peer& from, position_t at, const fetched& m) {
   const entry& wanted = my_.log.at(at);
   if (wanted.what != kind::message || wanted.has_payload) return;
   sender& by = senders_[wanted.sender];
-  if (is_pooled(by, wanted.sequence)) return;
+  if (by.received.has(wanted.sequence)) return;
   const bool is_donor = from.process == donor_;
   // Over a slow link one chunk may take so long that another donor is asked, or none. A late chunk still
   // counts if it is the next one needed. Otherwise the same payload would start again and again.
@@ -144,7 +136,7 @@ void fetching::ask(const peer& source, position_t at, bool may_still_come) {
       std::min(my_.log.end(), my_.history.holdings.at({source.process, source.seat}).upto);
   for (position_t next = at + 1; next <= most && next - at < fetch_entries_max; ++next) {
     const entry& e = my_.log.at(next);
-    if (e.what != kind::message || e.has_payload || is_pooled(my_.senders[e.sender], e.sequence)) continue;
+    if (e.what != kind::message || e.has_payload || my_.senders[e.sender].received.has(e.sequence)) continue;
     if (my_.is_far(source) && is_in_flow(next)) continue;
     if (may_still_come || !comes_unasked(source, next)) last = next;
   }

@@ -10,11 +10,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-/// In suspect timeouts. The line itself may be full, and then each change only repeats what is on its way.
-constexpr int rest_timeouts = 60;
-}  // namespace
-
 void forwarding::handle(const peer& from, const subscription& m) {
   if (heard_[from] == m) return;
   heard_[from] = m;
@@ -136,6 +131,8 @@ void forwarding::consider_resting() {
     return one.at != nullptr && my_.is_direct(*one.at) && heard_[*one.at].is_resting;
   };
   if (std::ranges::any_of(neighbours(), rests)) return;
+  // In suspect timeouts. The line itself may be full, and then each change only repeats what is on its way.
+  constexpr int rest_timeouts = 60;
   rests_until_ = my_.now + rest_timeouts * my_.settings.suspect_timeout;
   out_.say(base::level::info, "has fallen behind, and leaves forwarding to the others of its segment");
 }

@@ -8,11 +8,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-constexpr position_t order_entries_max = 64 * 1024;  ///< in one frame
-
-}  // namespace
-
 std::optional<position_t> ordering::handle(const peer& from, const order& m) {
   if (!my_.follows(from.process) || m.epoch != my_.epoch() || !is_in_place(from, m)) return std::nullopt;
   position_t next = m.first;
@@ -123,6 +118,7 @@ void ordering::pump() {
       group.push_back(&p);
     }
     if (group.empty()) return;
+    constexpr position_t order_entries_max = 64 * 1024;  // in one frame
     order m = make_order(my_, first, std::min(last, first + order_entries_max - 1));
     m.holders = my_.holders.seats;
     position_t next = first;

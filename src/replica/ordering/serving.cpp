@@ -6,10 +6,6 @@
 
 namespace hauberk::replica {
 
-namespace {
-constexpr std::uint64_t round_runs = 2;  ///< of `run_bytes`, to one member in one round
-}  // namespace
-
 void serving::handle(const peer& from, const fetch& m) {
   if (m.epoch != my_.matched() || m.first == 0 || m.last < m.first) return;
   if (m.first < my_.log.start()) {
@@ -37,6 +33,7 @@ void serving::handle(const peer& from, const fetch& m) {
 // Live payloads come first: they were sent before this. Then each member that asks gets a little in each
 // round, and more when that has been written.
 void serving::pump() {
+  constexpr std::uint64_t round_runs = 2;  // of `run_bytes`, to one member in one round
   for (const auto& [process, p] : my_.peers) {
     range& asked = asked_[p];
     const std::uint64_t before = out_.credit_used(p);

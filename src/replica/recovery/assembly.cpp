@@ -24,11 +24,6 @@ bool is_kin(const view& a, const view& b) {
   return a.origin() == b.origin() || a.goes_on_from(b.history) || b.goes_on_from(a.history);
 }
 
-/// Once, though two views need it.
-void add(std::vector<std::string_view>& names, std::string_view name) {
-  if (!contains(names, name)) names.push_back(name);
-}
-
 }  // namespace
 
 // A node without a state file uses the newest view that has its name.
@@ -200,7 +195,8 @@ std::string assembly::missing(reader of) const {
     };
     auto& absent = std::ranges::any_of(all_, has_unknown_data) ? elsewhere : away;
     auto& other = is_rival ? rivals : contains(strays_, each.who.name, &one::name) ? strays : absent;
-    add(is_here ? bereft : other, each.who.name);
+    auto& names = is_here ? bereft : other;  // each once, though two views need it
+    if (!contains(names, std::string_view(each.who.name))) names.push_back(each.who.name);
   }
   std::vector<std::string> reasons;
   const auto say = [&](const char* what, const std::vector<std::string_view>& names,

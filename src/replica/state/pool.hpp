@@ -64,6 +64,10 @@ class pool {
 
   /// Every broadcast up to this one was received (or reached by the order).
   [[nodiscard]] sequence_t have() const { return first_ - 1 + payloads_.size(); }
+  /// Its whole payload is here.
+  [[nodiscard]] bool has(sequence_t sequence) const {
+    return !empty() && first_ <= sequence && sequence <= have();
+  }
   /// Bytes of the next one that are here.
   [[nodiscard]] std::uint64_t partial() const { return partial_ == have() + 1 ? partial_bytes_ : 0; }
   /// The oldest broadcast that is here, when not empty.
