@@ -1,10 +1,7 @@
 // One member's copy of the group's log: ordering, commit, views and elections, without I/O, clock or
 // thread. Inputs are `handle_*` and the commands; outputs are effects, drained with `next_effect`, events
 // for the application, pulled with `next_event`, and one deadline. The same inputs give the same outputs,
-// bit for bit: that is what the simulator relies on.
-// The protocol is one log replicated in the manner of Viewstamped Replication Revisited (Liskov and
-// Cowling 2012) and Raft (Ongaro and Ousterhout 2014), with payloads spread by their senders and with
-// membership views as entries of the log. README.md in this folder tells it in prose.
+// bit for bit: that is what the simulator relies on. README.md in this folder tells the protocol in prose.
 #pragma once
 
 #include <algorithm>

@@ -14,8 +14,7 @@ bool leaving::is_ready(const seat_id& seat) const {
   return leaver != leavers_.end() && my_.senders.ordered(seat) >= leaver->second;
 }
 
-// A live member that stays would still have weight and data. A silent member may be dead. A change that needs
-// it could never be made, and would block the view that removes it.
+// A silent member may be dead. A change that needs it would block the view that removes it for ever.
 bool leaving::is_survivable(view next) const {
   std::erase_if(next.members, [&](const member& m) {
     const bool is_going = is_leaver(m.seat) || (m.seat == my_.self && my_.is_leaving);

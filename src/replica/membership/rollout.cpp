@@ -1,10 +1,4 @@
-// One view prepares a policy. Every member proves that it can use it, by a working link with every other
-// member that was made with it. Then a second view puts it in force, or says why not. Both views repeat the
-// members, so all rules for views hold for them. The leader collects the proofs, and a new leader collects
-// them anew.
-//
-// While a policy is prepared nobody is admitted. If a member is to go before it has proved, the proposal is
-// aborted first. So no node that was a member when it was proposed is left outside with the old policy.
+// "The group's policy" in README.md has the steps, and says why no member is locked out.
 #include "replica/membership/rollout.hpp"
 
 #include <chrono>
@@ -86,7 +80,7 @@ bool rollout::take_step(view& next) {
 }
 
 // A member that goes without a proof would later find the others with a policy by which it cannot link. So
-// the policy stays as it is. Returns the member that `next` lacks and that has not proved; or null.
+// the policy stays as it is.
 const member* rollout::gone_unproved(const view& next) const {
   if (next.policy.prepared.empty()) return nullptr;
   const auto is_gone = [&](const member& m) { return next.find(m.seat) == nullptr && !has_proved(m.seat); };

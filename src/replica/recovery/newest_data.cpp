@@ -1,8 +1,5 @@
-// Which node has the newest data, and so founds a group that is re-formed in memory.
-//
-// A database acknowledges a commit once its own tables have it, and the tables of the others may lag. So a
-// group of databases (`identity::needs_copy`) is not re-formed while a node is away that may have more than
-// the founder, and whichever node has most founds it, with or without weight (recovery.md).
+// Which node has the newest data, and so founds a group that is re-formed in memory. "The newest data" in
+// recovery.md has the rules for databases (`identity::needs_copy`).
 #include <algorithm>
 #include <set>
 #include <tuple>

@@ -1,11 +1,8 @@
 // Re-forms a group after a crash of all members, or of so many that no quorum can come back. A node that is
 // in no live group says what it knows (`claim`). Once all needed nodes are there, each computes the same plan
 // from the same claims, holds still, and promises to follow the one that has most. That one founds a new
-// history, alone in its first view, and the others join as usual.
-//
-// There are never two founders. A plan needs the promise of every needed process, the other founder included.
-// A process that promises drops the promises that it has collected, and one that has founded promises no
-// more. A founder's file has its new view before anybody hears of it, so its successor needs only itself.
+// history, alone in its first view, and the others join as usual. "The promise" in recovery.md says why there
+// are never two founders.
 #include "replica/recovery/reforming.hpp"
 
 #include <algorithm>
