@@ -57,8 +57,6 @@ class provider {
   /// For a handler of crashes.
   void isolate() noexcept;
 
-  clients work{node_};
-  copies state{node_, {[this] { return pause() != abi::no_seqno; }, [this] { resume(); }}};
   [[nodiscard]] const node& inside() const noexcept { return node_; }
   void reset_counters();
 
@@ -104,6 +102,11 @@ class provider {
   std::atomic<bool> has_had_applier_{false}, is_connecting_{false};
   std::atomic<const os::wake_word*> paused_by_{nullptr};  // stands for its thread
   std::shared_ptr<void> health_port_;
+
+ public:
+  // Behind the node, since DDL and copies that are still open use it when they are destroyed.
+  clients work{node_};
+  copies state{node_, {[this] { return pause() != abi::no_seqno; }, [this] { resume(); }}};
 };
 
 }  // namespace hauberk::wsrep
