@@ -4,6 +4,8 @@
 #include <chrono>
 #include <utility>
 
+#include "wsrep/server/view_image.hpp"
+
 namespace hauberk::wsrep {
 namespace {
 
@@ -36,7 +38,8 @@ void open_changes::note_change() {
 void open_changes::start(position_t here) {
   const std::lock_guard hold(mutex_);
   open_.clear();
-  tally_ = {};
+  servers_.clear();
+  said_.clear();
   is_member_ = false;
   started_at_ = here;
   last_ended_ = last_end_ = last_closed_ = unended_ = unknown_ = 0;
@@ -47,20 +50,41 @@ void open_changes::begin(position_t at, std::span<const std::uint64_t> closed) {
   const std::lock_guard hold(mutex_);
   open_[at] = {closed_tables(closed)};
   unended_ = at;
-  tally_.clear();
+  said_.clear();
   own_.reset();
   is_end_sent_ = false;
   note_change();
 }
 
 void open_changes::take_view(const view& now, bool is_own) {
-  {
-    const std::lock_guard hold(mutex_);
-    tally_.take_view(now);
-    if (unended_ != 0 && !open_.at(unended_).verdict) open_.at(unended_).verdict = tally_.verdict();
-    is_member_ = is_own;
-  }
+  std::unique_lock hold(mutex_);
+  servers_.clear();
+  for (const member& one : now.members)
+    if (!one.arbitrator && server_card::of(one).lets_commits_pass != passing::unknown)
+      servers_.insert(one.name);
+  std::erase_if(said_, [&](const auto& each) {
+    return !servers_.contains(each.first) || std::ranges::count(now.joined, each.first) != 0;
+  });
+  if (unended_ != 0 && !open_.at(unended_).verdict) open_.at(unended_).verdict = count_outcomes();
+  is_member_ = is_own;
+  hold.unlock();
   repeat();
+}
+
+// A server that has said nothing is paused, lags, or runs the statement as plain DDL. It is awaited only for
+// a majority. As in a vote, successes win a tie.
+std::optional<ddl_outcome> open_changes::count_outcomes() const {
+  std::size_t voters = servers_.size(), successes = 0, failures = 0;
+  ddl_outcome success, failure{.has_failed = true};
+  for (const auto& [server, said] : said_) {
+    if (said.stage() == wire::Progress::RUNNING) return std::nullopt;
+    if (said.stage() == wire::Progress::ABSENT) --voters;
+    if (said.stage() != wire::Progress::DONE) continue;
+    ++(said.has_failed() ? failures : successes);
+    if (said.error() != 0) (said.has_failed() ? failure : success) = outcome_of(said);
+  }
+  if (successes != 0 && 2 * successes >= voters) return success;
+  return 2 * failures > voters ? std::optional(failure) : std::nullopt;
 }
 
 bool open_changes::is_needed_by(const received_set& set) const {
@@ -85,8 +109,8 @@ open_changes::news open_changes::hear(position_t at, std::string_view sender, co
   }
   change& last = open_.at(unended_);
   if (!is_end) {
-    tally_.hear(sender, said);
-    if (!last.verdict) last.verdict = tally_.verdict();
+    if (servers_.contains(sender)) said_[std::string(sender)] = said;
+    if (!last.verdict) last.verdict = count_outcomes();
     return news::none;
   }
   last.verdict = outcome_of(said);

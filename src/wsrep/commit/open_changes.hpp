@@ -6,15 +6,21 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "wsrep/certify/closed_tables.hpp"
 #include "wsrep/commit/transaction.hpp"
-#include "wsrep/core/ddl_tally.hpp"
+#include "wsrep/folder/node_record.hpp"
 #include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
+
+[[nodiscard]] inline ddl_outcome outcome_of(const wire::Progress& said) {
+  return {said.has_failed(), said.error()};
+}
 
 /// Safe from any thread.
 class open_changes {
@@ -79,11 +85,15 @@ class open_changes {
     bool has_ended_here = false;
   };
   void note_change();
+  /// Nothing while an END would stop the commits of a server, or too few have run the statement. Any server
+  /// that finds an answer sends it, and the first in the log counts. So the servers need not know the same.
+  [[nodiscard]] std::optional<ddl_outcome> count_outcomes() const;
 
   mutable os::mutex mutex_;
   os::condition changed_;
   std::atomic<bool> has_any_{false}, may_owe_{false}, is_member_{false};
   std::map<position_t, change> open_;
+  std::set<std::string, std::less<>> servers_;
   position_t started_at_ = 0;
   position_t last_ended_ = 0, last_end_ = 0;  // a change, and the position of its END
   position_t last_closed_ = 0;
@@ -92,7 +102,7 @@ class open_changes {
 
   // Of the one without an END.
   position_t unended_ = 0;
-  ddl_tally tally_;
+  std::map<std::string, wire::Progress, std::less<>> said_;  // by each server, within its stay
   std::optional<wire::Progress> own_;
   bool is_own_sent_ = false, is_end_sent_ = false;
   position_t unknown_ = 0;  // another server says that this one is open
