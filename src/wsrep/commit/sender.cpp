@@ -74,7 +74,8 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
   }
   last.set_lapses(lapses_);
   refusals.tell(last);
-  streams.tell(last);
+  last.set_open_since(open_since_);
+  if (last.open_since() != 0) last.set_server(server_.bytes.data(), server_.bytes.size());
   const auto payload = content.payload(last);
   auto ticket = of != nullptr ? to.broadcast(payload, number) : to.broadcast_urgent(payload, number);
   if (ticket) refusals.told(last);
@@ -182,6 +183,21 @@ std::shared_ptr<transaction> sender::take(cookie_t number) {
   counted_.round_trip.at(now).add(
       static_cast<std::uint64_t>((now - found.mapped().since) / std::chrono::microseconds(1)));
   return std::move(found.mapped().one);
+}
+
+void sender::note_passed(const wire::Message& said, position_t at) {
+  const bool is_rollback = (said.flags() & abi::rolls_back) != 0;
+  if (!is_rollback && !is_part(said.flags())) return;
+  if (is_rollback || (said.flags() & abi::ends) != 0)
+    std::erase_if(streams_, [&](const auto& one) { return one.second == said.transaction(); });
+  else if ((said.flags() & abi::begins) != 0)
+    streams_.emplace(at, said.transaction());
+  open_since_ = streams_.empty() ? 0 : streams_.begin()->first;
+}
+
+void sender::forget_streams() {
+  streams_.clear();
+  open_since_ = 0;
 }
 
 void sender::lose(cookie_t number, outcome_kind how) {

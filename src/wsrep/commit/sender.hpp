@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <shared_mutex>
 #include <unordered_map>
@@ -13,7 +14,6 @@
 #include "wsrep/certify/refusals.hpp"
 #include "wsrep/commit/counters.hpp"
 #include "wsrep/commit/open_changes.hpp"
-#include "wsrep/commit/open_streams.hpp"
 #include "wsrep/commit/transaction.hpp"
 #include "wsrep/core/reach.hpp"
 #include "wsrep/core/server_life.hpp"
@@ -30,7 +30,7 @@ class sender {
   /// `admit`: see `rollbacks::admit`.
   sender(const uuid& server, const server_exports& names, const gate& committed,
          const std::atomic<server_life>& life, counters& counted, std::function<bool(os::instant)> admit)
-      : streams(server),
+      : server_(server),
         names_(names),
         committed_(committed),
         life_(life),
@@ -38,7 +38,6 @@ class sender {
         admit_(std::move(admit)) {}
 
   refusals_to_tell refusals;
-  open_streams streams;
   open_changes changes;
 
   /// From here on messages go to this group; to none with null.
@@ -77,6 +76,12 @@ class sender {
   /// it and later ones of this server.
   void note_lapse() noexcept { ++lapses_; }
 
+  /// By the reader, for each own write set that has passed. Messages name the oldest streamed transaction
+  /// that is open, so that a starting server can tell whether its tables have fragments without its record.
+  void note_passed(const wire::Message& said, position_t at);
+  /// By the reader. The others end all transactions of a server that has been out of the group.
+  void forget_streams();
+
   /// So many wait until they may be sent.
   [[nodiscard]] std::uint64_t blocked() const noexcept { return blocked_; }
 
@@ -109,6 +114,7 @@ class sender {
   void settle_waiting(Settle has_settled);
   result<ticket_t> broadcast(group& to, write_set& content, cookie_t number, transaction* of);
 
+  const uuid& server_;
   const server_exports& names_;
   const gate& committed_;
   const std::atomic<server_life>& life_;
@@ -122,6 +128,8 @@ class sender {
   bool takes_parts_ = true;                            // under `sending_`, as the next
   std::atomic<std::uint64_t> part_refusals_{0};
   std::atomic<std::uint64_t> delay_round_{0};
+  std::map<position_t, std::uint64_t> streams_;  // that are open, by their first parts
+  std::atomic<position_t> open_since_{0};        // of the oldest
   mutable std::shared_mutex group_mutex_;  // taken alone when the group is another one: nobody else waits
   std::shared_ptr<group> group_;
   std::atomic<bool> leaves_with_quorum_{false};  // of that group

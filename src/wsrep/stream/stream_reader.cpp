@@ -242,15 +242,6 @@ void stream_reader::check_open_stream(const uuid& server, position_t since) {
         "transaction");
 }
 
-void stream_reader::note_own_part(const wire::Message& said, position_t at) {
-  const bool is_rollback = (said.flags() & abi::rolls_back) != 0;
-  if (!is_rollback && !is_part(said.flags())) return;
-  if (is_rollback || (said.flags() & abi::ends) != 0)
-    of_.out.streams.end(said.transaction());
-  else if ((said.flags() & abi::begins) != 0)
-    of_.out.streams.begin(said.transaction(), at);
-}
-
 void stream_reader::end(const farewell& last) {
   takes_copy_ = of_.decide(&stays::end, last, last_message_, of_.look_at_data());
 }
@@ -288,7 +279,7 @@ void stream_reader::take_set(const ordered& one, const received_set& got, const 
   const bool may_commit = has_passed && (said.flags() & abi::rolls_back) == 0;
   if (may_commit && !std::exchange(has_had_transaction_, true) && !is_ddl)
     of_.keep(&folder_state::rule_out_ddl);
-  if (one.is_mine && has_passed) note_own_part(said, at);
+  if (one.is_mine && has_passed) of_.out.note_passed(said, at);
   if (one.is_mine && (said.flags() & abi::rolls_back) != 0 && !of_.voided.end(said.transaction()))
     return take_nothing(at);
   of_.counted.index_size = order_.index().size();
@@ -402,7 +393,7 @@ void stream_reader::learn_servers(const view& now) {
   for (const member& one : now.members) servers_[one.name] = server_card::of(one).server;
   const member* const own = find_own(now, of_.host.card);
   const bool is_new = now.start > std::exchange(view_at_, now.start);
-  if (is_new && (own == nullptr || std::ranges::count(now.joined, own->name) != 0)) of_.out.streams.end_all();
+  if (is_new && (own == nullptr || std::ranges::count(now.joined, own->name) != 0)) of_.out.forget_streams();
 }
 
 // ---- non-blocking DDL ----

@@ -44,7 +44,6 @@ class stream_reader final : private sequence_taker {
   void take(event& one);
   void check_take_over(const event& next);
   void check_open_stream(const uuid& server, position_t since);
-  void note_own_part(const wire::Message& said, position_t at);
   void take(const view& now);
   void take(const filler& none);
   template <typename Input, typename... Arguments>
