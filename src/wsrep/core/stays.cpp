@@ -218,7 +218,7 @@ bool stays::enter(const std::optional<recovered_position>& here, bool may_have_p
   HAUBERK_ASSERT(stay_.why.empty(), "a server joins without the copy that it needs");
   const bool is_copy = stay_.has != copy::none;
   has_been_in_ = true;
-  views_.start({here, is_copy, may_have_parts, std::move(members)});
+  views_.start(here, is_copy, may_have_parts, std::move(members));
   if (common_.life().has_failed()) common_.add(effect::order::leave_group);  // then it was in none
   answer_connect(abi::ok);
   return is_copy;

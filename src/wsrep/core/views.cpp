@@ -7,16 +7,17 @@ namespace hauberk::wsrep {
 
 // A server that has opened its tables cannot take a copy. So it is shown nothing until it is sure to need
 // none.
-void views::start(const origin& from) {
-  const recovered_position at = from.here.value_or(recovered_position());
-  stay_ = {.last = at.position, .named = from.members, .founds = !from.here};
-  stay_.has_donors_view = from.is_copy;
-  stay_.fragments.start(from.is_copy || from.may_have_parts);
+void views::start(const std::optional<recovered_position>& here, bool is_copy, bool may_have_parts,
+                  std::vector<std::string> members) {
+  const recovered_position at = here.value_or(recovered_position());
+  stay_ = {.last = at.position, .named = std::move(members), .founds = !here};
+  stay_.has_donors_view = is_copy;
+  stay_.may_have_earlier_parts = is_copy || may_have_parts;
   history_ = at.history;
-  if (from.is_copy || last_message_ == 0 || last_message_ > at.position) last_message_ = at.position;
+  if (is_copy || last_message_ == 0 || last_message_ > at.position) last_message_ = at.position;
   votes_.start(at);
   common_.add(effect::start_at{at.position});
-  if (!from.here || from.is_copy) return;
+  if (!here || is_copy) return;
   common_.change(&server_life::begin_holding);
   common_.add(effect::introduce{at});
 }
@@ -41,13 +42,17 @@ bool views::take_set(const ordered& one, bool has_passed, bool is_part, position
   has_had_parts_ = has_had_parts_ || is_part;
   if (!has_passed) return false;
   if (!std::exchange(stay_.has_set, true)) queue_change(&folder_state::run);
-  return stay_.half.note_commit(common_);
+  if (!std::exchange(stay_.is_unmarked, false)) return false;
+  common_.add(effect::keep{[](folder_state& data) { return !data.is_half() || data.commit_in_half(); }});
+  return true;
 }
 
 bool views::take_note(const ordered& one, const wire::Message& said, position_t applied) {
   stay_.last = one.at;
-  if (stay_.fragments.take_denial(one.sender, said.no_parts_before()))
-    queue_change(&folder_state::forget_earlier_parts);
+  if (stay_.doubted && said.no_parts_before() >= stay_.first_view_number) {
+    stay_.doubted->erase(std::string(one.sender));
+    settle_earlier_parts();
+  }
   if (said.answers() != 0) votes_.hear_answer(one.sender, said.seen());
   if (said.has_ballot() && !said.has_vote()) {
     const wire::Ballot& cast = said.ballot();
@@ -104,7 +109,7 @@ void views::handle_time(const surroundings& around) {
 void views::end_forcing(bool is_forced, const surroundings& around) {
   if (is_forced) {
     stay_.pause.note_force(around.now);
-    stay_.half.note_force(common_);
+    note_split();  // what it held comes before the view that says who is left
   } else if (life().is(quorum::hiccup)) {
     lose_quorum(around, true);
   }
@@ -159,8 +164,8 @@ void views::take_view(const view& now, const surroundings& around) {
 
 /// `is_owed`: the server has been told that it has no quorum, or has not been shown any view.
 void views::enter(const view& now, bool is_owed, const surroundings& around) {
+  watch_for_split(now, around.rules.ignores_split_brain);
   stay_.view_number = now.number;
-  stay_.half.take(now, around.rules.ignores_split_brain, common_);
   const bool is_shown = is_owed || is_told(now);
   if (stay_.founds) {
     common_.add(effect::start_at{stay_.last = now.start - 1});
@@ -172,7 +177,7 @@ void views::enter(const view& now, bool is_owed, const surroundings& around) {
     show({{now.history, now.start}, configuration_, abi::primary, cluster_.members}, true);
   else
     common_.add(effect::pass{now.start, now.start});
-  if (stay_.fragments.take_view(now, own_.text())) queue_change(&folder_state::forget_earlier_parts);
+  keep_doubted(now);
   if (is_owed) catching_up_.begin();
 }
 
@@ -250,6 +255,54 @@ bool views::is_seamless(const view& now) const {
 bool views::is_told(const view& now) const {
   return !now.joined.empty() || !now.left.empty() || !now.lost.empty() || !now.evicted.empty() ||
          now.history != history_;
+}
+
+void views::keep_doubted(const view& now) {
+  if (stay_.first_view_number == 0) stay_.first_view_number = now.number;
+  std::set<std::string> still;
+  for (const member& one : now.members) {
+    const bool is_doubted = !stay_.doubted || stay_.doubted->contains(one.name);
+    if (is_doubted && !one.arbitrator && one.card != own_.text()) still.insert(one.name);
+  }
+  stay_.doubted = std::move(still);
+  settle_earlier_parts();
+}
+
+void views::settle_earlier_parts() {
+  if (stay_.doubted->empty() && std::exchange(stay_.may_have_earlier_parts, false))
+    queue_change(&folder_state::forget_earlier_parts);
+}
+
+// With `pc.ignore_sb` the other half of a cluster may go on, too. So the record notes when the own half does,
+// and its first commit, until most of the former members have met again.
+void views::watch_for_split(const view& now, bool is_allowed) {
+  constexpr std::uint64_t forced_step = std::uint64_t{1} << 31U;
+  // It begins with the words that watchers of Galera's logs look for.
+  const auto warn = [&](const char* what) {
+    common_.say(log_level::warning, "Ignoring possible split-brain (allowed by configuration) from view: " +
+                                        std::to_string(now.number) + " on. With pc.ignore_sb " + what);
+  };
+  weights members;
+  for (const member& one : now.members) members[one.name] = one.weight;
+  if (stay_.view_number == 0 && is_allowed)
+    warn(
+        "half of the cluster will go on by itself. After a cut of the network both halves do, and the "
+        "commits of one are lost. The safe way is a third server, or an arbitrator");
+  const bool is_forced = stay_.view_number != 0 && now.number >= stay_.view_number + forced_step;
+  if (is_allowed && is_forced && !has_most(members, stay_.last_weights)) {
+    warn(
+        "half of the cluster goes on without the other half. If that one runs, too, there are two clusters "
+        "now");
+    note_split();
+  }
+  common_.add(effect::keep{[members](folder_state& data) { return data.meet(members); }});
+  stay_.is_unmarked = true;
+  stay_.last_weights = members;
+}
+
+void views::note_split() {
+  common_.add(effect::keep{[whole = stay_.last_weights](folder_state& data) { return data.split(whole); }});
+  stay_.is_unmarked = true;
 }
 
 void views::queue_change(std::function<bool(folder_state&)> change) {

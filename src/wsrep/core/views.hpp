@@ -10,8 +10,6 @@
 
 #include "wsrep/certify/sequencer.hpp"
 #include "wsrep/core/catching_up.hpp"
-#include "wsrep/core/fragment_watch.hpp"
-#include "wsrep/core/half_watch.hpp"
 #include "wsrep/core/hiccup.hpp"
 #include "wsrep/core/reach.hpp"
 #include "wsrep/core/votes.hpp"
@@ -30,14 +28,10 @@ class views {
   views(common& shared, catching_up& progress, votes& errors, server_card own)
       : common_(shared), catching_up_(progress), votes_(errors), own_(std::move(own)) {}
 
-  /// Of the server's data, when a stay in the group begins.
-  struct origin {
-    std::optional<recovered_position> here;  ///< nothing: the group begins with this server
-    bool is_copy = false;                    ///< they have just come as one, and the server has opened them
-    bool may_have_parts = false;
-    std::vector<std::string> members{};  ///< that grastate.dat names
-  };
-  void start(const origin& from);
+  /// A stay begins. No position: the group begins with this server. `is_copy`: the data have just come as
+  /// one, and the server has opened them. `members`: those that the record names.
+  void start(const std::optional<recovered_position>& here, bool is_copy, bool may_have_parts,
+             std::vector<std::string> members);
   /// The stay is over. Returns where, for the last view. `last_message`: of this stay; 0 = none.
   effect::show_last end(position_t last_message);
 
@@ -91,13 +85,18 @@ class views {
 
  private:
   [[nodiscard]] const server_life& life() const { return common_.life(); }
-  [[nodiscard]] bool may_have_parts() const { return stay_.fragments.may_have_earlier() || has_had_parts_; }
+  /// In the tables. Only then is the server shown views that it was not in, and views with a made-up member.
+  [[nodiscard]] bool may_have_parts() const { return stay_.may_have_earlier_parts || has_had_parts_; }
   [[nodiscard]] bool is_seamless(const view& now) const;
   [[nodiscard]] bool is_told(const view& now) const;
   void enter(const view& now, bool is_owed, const surroundings& around);
   void begin_view(const view& now, bool is_own, const surroundings& around);
   void show(view_image image, bool has_quorum);
   void show_reach(const surroundings& around);
+  void keep_doubted(const view& now);
+  void settle_earlier_parts();
+  void watch_for_split(const view& now, bool is_allowed);
+  void note_split();
   void queue_change(std::function<bool(folder_state&)> change);
 
   struct stay {
@@ -105,8 +104,6 @@ class views {
     position_t before_view = 0;  // the last position before the newest view
     std::uint64_t view_number = 0;
     hiccup pause{};
-    half_watch half{};
-    fragment_watch fragments{};
     std::vector<std::string> named{};  // the members that grastate.dat is to name
     std::uint64_t returned = 0;        // see `news`
     std::set<uuid> shown{};            // the servers of the last primary view
@@ -115,6 +112,13 @@ class views {
     std::optional<std::set<uuid>> reached{};  // of the last view without a quorum, while that is the newest
     instant reach_due{};
     bool founds = false, has_set = false, owes_returned = false;
+
+    bool may_have_earlier_parts = true;  // from before this stay; `folder_state` knows who has sent others
+    std::optional<std::set<std::string>> doubted{};  // members that may have sent them
+    std::uint64_t first_view_number = 0;
+
+    weights last_weights{};
+    bool is_unmarked = false;  // the next transaction may be the first that another half lacks
   };
 
   common& common_;

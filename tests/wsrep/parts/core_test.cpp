@@ -118,7 +118,7 @@ TEST_F(Core, TheDataOfAServerThatLeavesEndBeforeTheViewWithoutIt) {
 
 // With the members of the donor's last view the server would drop all fragments that the copy has.
 TEST_F(Core, AfterACopyAViewWithoutThisServerIsNeverTakenForTheOneBefore) {
-  one.handle(&views::start, views::origin{here, true, false, {}});
+  one.handle(&views::start, here, true, false, std::vector<std::string>());
   one.handle(&views::take_past_view, view_of(10, {2, 3}), surroundings());
   const auto shown = take<effect::show>();
   ASSERT_EQ(shown.size(), 2U);
