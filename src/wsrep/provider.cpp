@@ -148,13 +148,6 @@ abi::status provider::wait_for_connect() {
   }
 }
 
-// Other lines advise a force while this server waits. The way that loses nothing must not scroll out of
-// sight.
-void provider::remind_of_failed_recovery() {
-  if (!found_.failure.empty() && !node_.folder.with(&folder_state::here))
-    node_.host.log(log_level::warning, "this server still waits for a copy: " + found_.failure);
-}
-
 // It has applied nothing, and ends as if by a crash: the others may be waiting for its data.
 // During a copy `copies` looks for the signal, and after it the server takes that itself.
 void provider::watch_for_stop(const std::atomic<stage>& now) {
@@ -171,7 +164,9 @@ void provider::watch_for_stop(const std::atomic<stage>& now) {
     if (!is_stopped_in_start(node_.host)) ends_at = os::now() + patience;
     if (os::now() > ends_at) end_for_stop_signal(node_.host);
     if (now == stage::joining && os::now() > reminds_at) {
-      remind_of_failed_recovery();
+      // Other lines advise a force meanwhile. The way that loses nothing must not scroll out of sight.
+      if (!found_.failure.empty() && !node_.folder.with(&folder_state::here))
+        node_.host.log(log_level::warning, "this server still waits for a copy: " + found_.failure);
       reminds_at = os::now() + reminder_period;
     }
     if (!is_on_its_way || is_connecting_ || !waits()) continue;

@@ -82,7 +82,6 @@ class provider {
   abi::status wait_for_connect();
   /// The same from then on, until the server is shown a view or the stay is over.
   void watch_for_stop(const std::atomic<stage>& now);
-  void remind_of_failed_recovery();
 
   const certify_sizes sizes_;
   galera_cache cache_;  // before all that reads the folder: see `settle_change_over`

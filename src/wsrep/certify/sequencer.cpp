@@ -127,10 +127,7 @@ void sequencer::go_on() {
   const auto handle_one = [this](const auto& what) { return handle(what); };
   while (!kept_.empty() && std::visit(handle_one, kept_.front())) kept_.pop_front();
   if (view_ != 0 && answered_ != stand()) answer();
-  kept_.empty() ? end_wait() : find_way_out();
-}
-
-void sequencer::end_wait() {
+  if (!kept_.empty()) return find_way_out();
   if (awaited_.whom.empty()) return;
   awaited_ = {};
   to_.tell_wait({});

@@ -148,7 +148,6 @@ class sequencer {
   void find_way_out();
   void send_skip(position_t from, const std::string& lack);
   [[nodiscard]] bool holds_transaction_from(position_t first) const;
-  void end_wait();
   void judge_ahead();
   [[nodiscard]] std::optional<bool> verdict_told(position_t at) const;
   [[nodiscard]] std::optional<position_t> void_from();

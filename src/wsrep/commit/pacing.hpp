@@ -23,7 +23,6 @@ class pacing {
  private:
   /// Asks the group only now and then, since each commit comes here.
   [[nodiscard]] bool is_failover_slow(os::instant now);
-  void look(os::instant now);
 
   const server& host_;
   const sender& out_;

@@ -163,35 +163,28 @@ void stream_reader::take(event& one) {
   if (awaits_take_over_) check_take_over(one);
   if (const auto* got = std::get_if<message>(&one)) take(*got);
   if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one)) note_durability();
-  if (const auto* now = std::get_if<view>(&one)) take(*now);
+  if (const auto* now = std::get_if<view>(&one)) {
+    // The server may never be shown this view, as when an unknown option ends it while it opens its tables.
+    if (servers_of(*now).size() > 1) of_.keep(&folder_state::meet_other_server);
+    if (now->primary) count_ddl_votes(&ddl_votes::take_view, *now, true);
+    order_.take(*now);
+  }
   if (const auto* step = std::get_if<policy>(&one)) order_.take(filler{step->position});
-  if (const auto* none = std::get_if<filler>(&one)) take(*none);
-  if (const auto* mine = std::get_if<outcome>(&one)) take(*mine);
+  if (const auto* none = std::get_if<filler>(&one)) {
+    if (none->past) count_ddl_votes(&ddl_votes::take_view, *none->past, false);
+    order_.take(*none);
+  }
+  if (const auto* mine = std::get_if<outcome>(&one)) {
+    if (mine->cookie == 0) of_.voided.lose_sent();  // it may have been a rollback, for which clients wait
+    if (mine->cookie == skip_cookie && mine->result == outcome_kind::never) order_.lose_skip();
+    of_.out.lose(mine->cookie, mine->result);
+  }
   if (const auto* last = std::get_if<farewell>(&one)) end(*last);
   if (auto* tool = std::get_if<stream>(&one)) comparisons_.serve(std::move(*tool));
   if (auto* asked = std::get_if<state_request>(&one))
     if (order_.take_request(asked->to.peer(), asked->has, says_given_up(asked->to.purpose())))
       copies_.give(std::move(*asked));
   pay();
-}
-
-// It may have been a rollback, for which clients wait.
-void stream_reader::take(const outcome& mine) {
-  if (mine.cookie == 0) of_.voided.lose_sent();
-  if (mine.cookie == skip_cookie && mine.result == outcome_kind::never) order_.lose_skip();
-  of_.out.lose(mine.cookie, mine.result);
-}
-
-// The server may never be shown this view, as when an unknown option ends it while it opens its tables.
-void stream_reader::take(const view& now) {
-  if (servers_of(now).size() > 1) of_.keep(&folder_state::meet_other_server);
-  if (now.primary) count_ddl_votes(&ddl_votes::take_view, now, true);
-  order_.take(now);
-}
-
-void stream_reader::take(const filler& none) {
-  if (none.past) count_ddl_votes(&ddl_votes::take_view, *none.past, false);
-  order_.take(none);
 }
 
 template <typename Input, typename... Arguments>

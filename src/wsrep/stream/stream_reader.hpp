@@ -44,11 +44,8 @@ class stream_reader final : private sequence_taker {
   void take(event& one);
   void check_take_over(const event& next);
   void check_open_stream(const uuid& server, position_t since);
-  void take(const view& now);
-  void take(const filler& none);
   template <typename Input, typename... Arguments>
   void count_ddl_votes(Input input, const Arguments&... arguments);
-  void take(const outcome& mine);
   void take(const message& one);
   void end(const farewell& last);
   /// What this server has to tell the others.
