@@ -51,26 +51,23 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   const std::lock_guard hold(coming_and_going_);
   after_stays_ = stage::over;
   reader_.reset();
+  const auto refuse = [this](const std::string& why) {
+    node_.host.log(log_level::error, why);
+    return abi::node_failed;
+  };
   if (!to.address.empty() && !to.address.starts_with("gcomm://")) {
     const std::size_t scheme = to.address.find("://");
     const std::string why = scheme == to.address.npos
                                 ? "Invalid backend URI '" + to.address + "'"
                                 : "Backend not supported: " + to.address.substr(0, scheme);
-    node_.host.log(log_level::error,
-                   "wsrep_cluster_address: " + why + ": expected gcomm://host:port,host:port");
-    return abi::node_failed;
+    return refuse("wsrep_cluster_address: " + why + ": expected gcomm://host:port,host:port");
   }
   const std::string settings = settings_text(node_.host, to) + options_.lasting();
   const auto how = config::parse(unique_name(settings, node_.host));
-  if (!how) {
-    node_.host.log(log_level::error, how.error().text);
-    return abi::node_failed;
-  }
+  if (!how) return refuse(how.error().text);
   if (node_.host.card.encrypts_tables &&
-      keeps_history_in_clear([&](const char* key) { return *how->get(key); })) {
-    node_.host.log(log_level::error, std::string("this server does not start: it ") + history_key_advice);
-    return abi::node_failed;
-  }
+      keeps_history_in_clear([&](const char* key) { return *how->get(key); }))
+    return refuse(std::string("this server does not start: it ") + history_key_advice);
   if (!node_.folder.is_usable() || (!is_judged_ && !judge_folder(*how, to.founds))) return abi::node_failed;
   // After a crash it would begin from nothing, and so give up its history file and what other servers have
   // beyond its tables. Otherwise these may be older ones, and a bootstrap erases the position that shows it.
@@ -81,7 +78,11 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
     return abi::node_failed;
   }
   if (to.founds) node_.folder.trust_tables();  // the operator has given their position
-  if (!open_health_port(*how->get("node.health_addr"))) return abi::node_failed;
+  if (const std::string address = *how->get("node.health_addr"); !address.empty() && !health_port_) {
+    auto made = os::serve_http(address, [this] { return health_of(node_); });
+    if (!made) return refuse("cannot listen at node.health_addr=" + address + ": " + made.error().text);
+    health_port_ = std::move(*made);
+  }
   exposed_history_ = exposed_history_file(node_.host, *how);
   if (!exposed_history_.empty())
     node_.host.log(
@@ -123,17 +124,6 @@ abi::status provider::connect(const cluster_address& to, donor_list donors) {
   is_connecting_ = false;
   show_options();  // its name may be another one by now
   return status;
-}
-
-bool provider::open_health_port(const std::string& address) {
-  if (address.empty() || health_port_) return true;
-  auto made = os::serve_http(address, [this] { return health_of(node_); });
-  if (made)
-    health_port_ = std::move(*made);
-  else
-    node_.host.log(log_level::error,
-                   "cannot listen at node.health_addr=" + address + ": " + made.error().text);
-  return made.has_value();
 }
 
 abi::status provider::wait_for_connect() {

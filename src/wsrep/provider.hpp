@@ -76,8 +76,6 @@ class provider {
   /// The certifier's index at the position of the tables; nothing if this server needs the verdicts of
   /// others.
   std::optional<rebuilt_index> rebuild(const history_reader& read, position_t tables, bool is_apart);
-  /// It stays open between two connections. False: it has logged why not.
-  [[nodiscard]] bool open_health_port(const std::string& address);
   /// Gives up, or ends the process, if the server is told to stop meanwhile.
   abi::status wait_for_connect();
   /// The same from then on, until the server is shown a view or the stay is over.
@@ -100,7 +98,7 @@ class provider {
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<bool> has_had_applier_{false}, is_connecting_{false};
   std::atomic<const os::wake_word*> paused_by_{nullptr};  // stands for its thread
-  std::shared_ptr<void> health_port_;
+  std::shared_ptr<void> health_port_;  // it stays open between two connections
 
  public:
   // Behind the node, since DDL and copies that are still open use it when they are destroyed.
