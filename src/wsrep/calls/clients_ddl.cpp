@@ -63,12 +63,10 @@ abi::status clients::fill(open_statement& statement, std::span<const abi::key> k
   if (const abi::status waited = of_.out.await_open_tables(change); waited != abi::ok) return waited;
   if (is_ddl && !await_turn_to_send(of_)) return abi::connection_failed;
   change.is_compared = std::ranges::all_of(of_.ask(&views::shown).members, &server_card::compares_ddl);
-  if (is_ddl && of_.ask(&ddl_votes::is_known_to_all)) {
+  if (is_ddl && of_.ask(&ddl_votes::is_known_to_all))
     statement.origin = std::make_unique<ddl_origin>(of_, change, keys, events);
-    change.ddl = statement.origin->terms();
-  } else {
+  else
     change.content.add(events.bytes, events.size);
-  }
   const bool may_be_skipped = change.ddl && !change.ddl->runs_if_orphaned();
   seal(change, may_be_skipped ? std::nullopt : choose_nonblocking(of_, ddl_option_, change));
   return abi::ok;
@@ -124,8 +122,7 @@ void clients::cancel(transaction& change) {
   const std::optional<ddl_status> end = await_verdict(of_, change.at);
   const bool is_cancelled = end && end->decided == ddl_status::decision::cancel;
   if (end && !is_cancelled)
-    of_.decide(&failures::fail_and_restart,
-               "this server was out of the cluster while it refused a client's DDL. It ends, and catches up "
+    of_.fail_and_restart("this server was out of the cluster while it refused a client's DDL. It ends, and catches up "
                "at its next start");
   change.released.put(false);
   is_cancelled ? of_.pass(change.at) : of_.lose(change.at);

@@ -133,13 +133,14 @@ ddl_origin::ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> 
   const bool are_privileges_checked =
       may_take_long(statement_) || creates_plain_table(statement_) ||
       (renames_tables(statement_) && std::ranges::none_of(keys_, is_temporary));
-  terms_.set_runs_if_orphaned(are_privileges_checked && !depends_on_local_rows && !names_only_logs() &&
+  wire::Ddl& terms = ddl.ddl.emplace();
+  terms.set_runs_if_orphaned(are_privileges_checked && !depends_on_local_rows && !names_only_logs() &&
                               !has_volatile_default(statement_));
   const ddl_settings settings = settings_for(names_, statement_);
-  terms_.mutable_settings()->insert(settings.begin(), settings.end());
+  terms.mutable_settings()->insert(settings.begin(), settings.end());
   if (const std::optional<account> acting = account_for(names_, statement_)) {
-    terms_.set_user(acting->user);
-    terms_.set_host(acting->host);
+    terms.set_user(acting->user);
+    terms.set_host(acting->host);
   }
 }
 
@@ -212,7 +213,7 @@ std::optional<std::string> ddl_origin::fingerprint() const {
 // The others could not stop at a time limit as this server does. The errors of LOCK TABLES come at once, but
 // a busy machine must not let the others run what is refused here.
 void ddl_origin::start_timer() {
-  if (!terms_.runs_if_orphaned() || !may_take_long(statement_)) return;
+  if (!ddl_.ddl->runs_if_orphaned() || !may_take_long(statement_)) return;
   if (has_time_limit(names_) || has_table_locks(names_)) return;
   timer_.emplace([this](os::mailbox<bool>& end) {
     if (!end.take(os::now() + head_start)) node_.vote_on_ddl(ddl_.at, wire::DdlVote());

@@ -26,10 +26,8 @@ void tell_client(const server_exports& names, const std::string& error);
 
 class ddl_origin {
  public:
-  /// Before it is sent. It fills the write set and `terms`.
+  /// Before it is sent. It fills the write set and `transaction::ddl`.
   ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> keys, const abi::buffer& events);
-
-  [[nodiscard]] const wire::Ddl& terms() const noexcept { return terms_; }
 
   /// In its turn, before it runs. False: it is refused, and no server runs it.
   [[nodiscard]] bool may_run();
@@ -55,7 +53,6 @@ class ddl_origin {
   std::string events_;
   sql_text statement_;  // within those
   ddl_kind kind_;
-  wire::Ddl terms_;
   std::optional<std::string> before_;
   bool may_meet_streams_ = false;
   std::optional<os::watch> timer_;

@@ -30,16 +30,13 @@ void transaction::look_again() {
 }
 
 bool transaction::settle(fate how, position_t where, position_t behind) {
-  os::wake_word* to_wake = nullptr;
-  bool is_awaited = false;
-  {
-    const std::lock_guard hold(mutex);
-    end = how;
-    at = where;
-    after = behind;
-    is_awaited = !is_given_up;
-    to_wake = sleeper_;
-  }
+  std::unique_lock hold(mutex);
+  end = how;
+  at = where;
+  after = behind;
+  const bool is_awaited = !is_given_up;
+  os::wake_word* const to_wake = sleeper_;
+  hold.unlock();
   if (to_wake != nullptr) to_wake->wake();
   return is_awaited;
 }
@@ -83,12 +80,9 @@ std::uint64_t transactions::count() const {
 }
 
 void transactions::drop(std::uint64_t id) {
-  std::shared_ptr<transaction> last;  // its memory is given back without the lock
-  const std::lock_guard hold(mutex_);
-  const auto at = all_.find(id);
-  if (at == all_.end()) return;
-  last = std::move(at->second);
-  all_.erase(at);
+  std::unique_lock hold(mutex_);
+  const auto last = all_.extract(id);
+  hold.unlock();  // its memory is given back without the lock
 }
 
 }  // namespace hauberk::wsrep

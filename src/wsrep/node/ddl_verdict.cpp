@@ -15,7 +15,7 @@ void fail_without_verdict(node& of) {
       "this server stops before it has read how a change of the schema has ended in the cluster";
   // A server that has failed takes no dump, and would wait for a person.
   if (!of.has_failed() && of.ask(&stays::comes_back_by_copy))
-    return of.decide(&failures::fail_and_restart, why + ". It ends, and takes a copy at its next start");
+    return of.fail_and_restart(why + ". It ends, and takes a copy at its next start");
   of.decide(&failures::stop_early, why);
 }
 
@@ -36,9 +36,7 @@ std::optional<ddl_status> await_status(node& of, position_t change,
   ddl_status status = of.ask(&ddl_votes::status_of, change);
   if (!status.is_lost) return status;
   of.keep(&folder_state::set_apart, true);
-  of.decide(
-      &failures::fail_and_restart,
-      fmt::format("another server has passed the DDL at position {}, and a crash has taken from the log "
+  of.fail_and_restart(fmt::format("another server has passed the DDL at position {}, and a crash has taken from the log "
                   "how that has ended. This server ends, and takes a copy at its next start",
                   change));
   return std::nullopt;

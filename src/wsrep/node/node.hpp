@@ -95,6 +95,7 @@ class node {
 
   [[nodiscard]] bool has_failed() const noexcept { return life().has_failed(); }
   void fail(const std::string& why) { decide(&failures::fail, why); }
+  void fail_and_restart(const std::string& why) { decide(&failures::fail_and_restart, why); }
   [[nodiscard]] uuid history() const { return ask(&views::history); }
   [[nodiscard]] recovered_position position() const { return {history(), applied.passed()}; }
   /// Positions that the group has committed, and that no applier has begun.

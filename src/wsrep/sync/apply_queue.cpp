@@ -57,16 +57,14 @@ void apply_queue::hurry() noexcept {
 }
 
 bool apply_queue::push(task one, bool waits) {
-  os::wake_word* to_wake = nullptr;
-  {
-    std::unique_lock hold(mutex_);
-    emptied_.wait(hold, [&] { return !waits || is_closed_ || has_room(); });
-    if (is_closed_) return false;
-    bytes_ += one.bytes;
-    tasks_.push_back(std::move(one));
-    size_ = tasks_.size();
-    to_wake = helper();
-  }
+  std::unique_lock hold(mutex_);
+  emptied_.wait(hold, [&] { return !waits || is_closed_ || has_room(); });
+  if (is_closed_) return false;
+  bytes_ += one.bytes;
+  tasks_.push_back(std::move(one));
+  size_ = tasks_.size();
+  os::wake_word* const to_wake = helper();
+  hold.unlock();
   if (to_wake != nullptr) to_wake->wake();
   return true;
 }
