@@ -51,8 +51,6 @@ void server_life::leave() {
   become(phase::out);  // load balancers send nobody here any more
 }
 
-void server_life::desync() { ++desyncs_; }
-
 bool server_life::resync(bool is_behind) {
   if (desyncs_ == 0) return false;
   --desyncs_;
@@ -93,8 +91,6 @@ void server_life::part() {
   quorum_ = quorum::parted;
 }
 
-void server_life::end_stay() { quorum_ = quorum::none; }
-
 // ---- by the appliers ----
 
 // The quorum may be back by the time that its loss is shown.
@@ -126,8 +122,6 @@ void server_life::begin_taking() {
 void server_life::end_taking() {
   if (!is_ending()) become(phase::joined);
 }
-
-void server_life::begin_giving() { ++givers_; }
 
 void server_life::end_giving() {
   HAUBERK_ASSERT(givers_ != 0, "a copy ends that has not begun");

@@ -24,7 +24,7 @@ class alignas(8) server_life {
   void connect();
   /// From here on it stays in the state `undefined`.
   void leave();
-  void desync();
+  void desync() { ++desyncs_; }
   /// False: it was not desynced.
   bool resync(bool is_behind);
 
@@ -41,7 +41,7 @@ class alignas(8) server_life {
   /// It gets what it has missed during a hiccup.
   void fall_behind();
   void part();
-  void end_stay();
+  void end_stay() { quorum_ = quorum::none; }
   /// Around `is_holding`.
   void begin_holding() { is_holding_ = true; }
   void end_holding() { is_holding_ = false; }
@@ -60,7 +60,7 @@ class alignas(8) server_life {
   /// Not of a server that is synced: that is shown a last view first.
   void begin_taking();
   void end_taking();
-  void begin_giving();
+  void begin_giving() { ++givers_; }
   void end_giving();
 
   // ---- failures ----

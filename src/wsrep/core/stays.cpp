@@ -144,9 +144,6 @@ std::optional<std::string> stays::objection_to_copy(const recovered_position& at
   return obstacle_to_copy(data.sst_method, data.link_to_table);
 }
 
-// The server starts its script from an applier.
-void stays::accept_copy() { answer_connect(abi::ok); }
-
 void stays::refuse_copy(const std::string& why) {
   stay_.has = copy::refused;
   stay_.why = why;

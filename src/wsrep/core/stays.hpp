@@ -69,7 +69,7 @@ class stays {
   /// A donor offers one from that position. Why this server keeps its data; mostly nothing.
   [[nodiscard]] std::optional<std::string> objection_to_copy(const recovered_position& at,
                                                              const found_data& data) const;
-  void accept_copy();
+  void accept_copy() { answer_connect(abi::ok); }  ///< the server starts its script from an applier
   void refuse_copy(const std::string& why);
   /// The server is about to be asked for its request. True: it needs a last view first.
   [[nodiscard]] bool begin_copy();

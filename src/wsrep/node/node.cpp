@@ -352,8 +352,6 @@ bool node::note_void_part(std::uint64_t transaction) {
   return keep(&folder_state::set_void_streams, all);
 }
 
-bool node::has_void_parts() { return !undropped_void_streams().empty(); }
-
 // The reader may be in a later history than the tables.
 void node::rest() { host.rest({folder.with(&folder_state::history), applied.passed()}); }
 

@@ -168,7 +168,7 @@ class node {
   /// end the transaction at the others by that part alone, so a crash must not bring back the earlier ones.
   [[nodiscard]] bool note_void_part(std::uint64_t transaction);
   /// The tables may still have the earlier parts of such a one.
-  [[nodiscard]] bool has_void_parts();
+  [[nodiscard]] bool has_void_parts() { return !undropped_void_streams().empty(); }
   /// See `gtids::pass_logged`. Once all is applied up to there.
   void pass_voided_gtids(position_t after);
   /// While nothing is applied: the server writes this position to its tables, and hands its redo log to the

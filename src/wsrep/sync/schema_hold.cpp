@@ -37,10 +37,4 @@ bool schema_hold::is_changing() {
   return changes_ != 0;
 }
 
-void schema_hold::open_to_clients() { add(closings_, -1); }
-void schema_hold::end_copy() { add(copies_, -1); }
-void schema_hold::end_change() { add(changes_, -1); }
-void schema_hold::begin_pause() { add(pauses_, 1); }
-void schema_hold::end_pause() { add(pauses_, -1); }
-
 }  // namespace hauberk::wsrep

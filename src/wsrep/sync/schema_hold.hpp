@@ -15,10 +15,10 @@ class schema_hold {
  public:
   /// Around a copy, on a thread that no applier waits for. It returns once no client's change is on its way.
   void close_to_clients();
-  void open_to_clients();
+  void open_to_clients() { add(closings_, -1); }
   /// Within that. Returns once no change runs. None begins until `end_copy`.
   void begin_copy();
-  void end_copy();
+  void end_copy() { add(copies_, -1); }
 
   /// From before a client's change is sent until it has begun. So that client alone waits for a copy, and not
   /// every server that waits for its change.
@@ -33,12 +33,12 @@ class schema_hold {
     schema_hold& of_;
   };
   void begin_change();
-  void end_change();
+  void end_change() { add(changes_, -1); }
   [[nodiscard]] bool is_changing();
 
   /// Between these changes run all the same: the backup waits for somebody who waits for them.
-  void begin_pause();
-  void end_pause();
+  void begin_pause() { add(pauses_, 1); }
+  void end_pause() { add(pauses_, -1); }
 
   /// The change at this position keeps its turn to commit until it is on the disk with its position; 0: none.
   void keep_turn(position_t at) noexcept { kept_turn_ = at; }
