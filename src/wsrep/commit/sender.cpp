@@ -1,12 +1,15 @@
 #include "wsrep/commit/sender.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "wsrep/core/hiccup.hpp"
 #include "wsrep/server/ddl_support.hpp"
 #include "wsrep/server/statement.hpp"
+#include "wsrep/server/view_image.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -24,9 +27,18 @@ abi::status status_of(const error& why) {
 
 }  // namespace
 
-reach reach_of(const group& in) {
+std::optional<view> minority_of(const group& in) {
   const auto name = in.get_option("node.name");
-  return name ? reach{in.current_view(), in.links(), *name} : reach{};
+  std::optional<view> part = name ? in.current_view() : std::nullopt;
+  if (!part) return std::nullopt;
+  const unsigned whole = weight_of(*part);
+  const std::vector<link_row> links = in.links();
+  std::erase_if(part->members, [&](const member& one) {
+    return one.name != *name && std::ranges::none_of(links, [&](const link_row& link) {
+             return link.from == *name && link.to == one.name && link.word != link_row::check::missing;
+           });
+  });
+  return 2 * weight_of(*part) > whole ? std::nullopt : part;
 }
 
 bool sender::wait_out_hiccup(group& in, os::instant since) const {
@@ -84,7 +96,8 @@ result<ticket_t> sender::broadcast(group& to, write_set& content, cookie_t numbe
 
 // Once a change of the schema is sent, its client has to wait for the end, however long the quorum is away.
 bool sender::await_link(group& in) const {
-  for (const auto since = os::now(); reach_of(in).is_cut_off(); os::sleep(20ms))
+  const auto is_alone = [](const std::optional<view>& part) { return part && part->members.size() == 1; };
+  for (const auto since = os::now(); is_alone(minority_of(in)); os::sleep(20ms))
     if (is_statement_killed(names_) || !wait_out_hiccup(in, since)) return false;
   return true;
 }

@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <shared_mutex>
 #include <unordered_map>
 #include <utility>
@@ -15,7 +16,6 @@
 #include "wsrep/commit/counters.hpp"
 #include "wsrep/commit/open_changes.hpp"
 #include "wsrep/commit/transaction.hpp"
-#include "wsrep/core/reach.hpp"
 #include "wsrep/core/server_life.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/exports.hpp"
@@ -23,7 +23,9 @@
 
 namespace hauberk::wsrep {
 
-[[nodiscard]] reach reach_of(const group& in);
+/// The newest view with only this node and those that it has links with. Nothing if they have most of the
+/// weight. It knows that sooner than whether it has a quorum, which rests on leases.
+[[nodiscard]] std::optional<view> minority_of(const group& in);
 
 class sender {
  public:

@@ -115,9 +115,11 @@ void views::end_forcing(bool is_forced, const surroundings& around) {
   }
 }
 
+// If those in its reach have most of the weight it is shown alone, since it is not with them yet.
 void views::show_reach(const surroundings& around) {
   stay_.reach_due = around.now + std::chrono::milliseconds(250);
-  const std::vector<server_card> cards = around.linked.cards(own_);
+  const bool is_in_minority = around.minority && find_own(*around.minority, own_) != nullptr;
+  const std::vector<server_card> cards = is_in_minority ? sorted_cards(*around.minority) : std::vector{own_};
   if (std::exchange(stay_.reached, servers_in(cards)) == servers_in(cards)) return;
   cluster_.in_reach = cards;
   common_.add(effect::show{.image = {{}, 0, abi::non_primary, cards}, .has_quorum = false});

@@ -11,7 +11,6 @@
 #include "wsrep/certify/sequencer.hpp"
 #include "wsrep/core/catching_up.hpp"
 #include "wsrep/core/hiccup.hpp"
-#include "wsrep/core/reach.hpp"
 #include "wsrep/core/votes.hpp"
 
 namespace hauberk::wsrep {
@@ -20,7 +19,7 @@ namespace hauberk::wsrep {
 struct surroundings {
   instant now{};
   group_rules rules{};
-  reach linked{};
+  std::optional<view> minority{};  ///< see `minority_of`
 };
 
 class views {

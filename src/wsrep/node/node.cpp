@@ -43,7 +43,7 @@ surroundings look_around(const group& in) {
   return {os::now(),
           {timeout("evs.suspect_timeout"), timeout("evs.inactive_timeout"), is_set("pc.durable"),
            is_set("pc.ignore_sb"), is_set("gmcast.isolate")},
-          reach_of(in)};
+          minority_of(in)};
 }
 
 // ---- its effects ----
