@@ -85,9 +85,8 @@ struct certify_sizes {
 
 class sequencer {
  public:
-  sequencer(sequence_taker& to, refusals_to_tell& known, index_limits limits = {},
-            checkpoint_interval interval = {})
-      : to_(to), known_(known), certifier_(limits), checkpoints_(interval) {}
+  sequencer(sequence_taker& to, refusals_to_tell& known, const certify_sizes& sizes = {})
+      : to_(to), known_(known), certifier_(sizes.index), checkpoints_(sizes.checkpoints) {}
 
   /// Where the server's data are; 0: the group begins with this server.
   void start(position_t upto, bool is_apart);

@@ -22,6 +22,10 @@ std::string bytes_of(const uuid& server) {
   return {reinterpret_cast<const char*>(server.bytes.data()), server.bytes.size()};
 }
 
+ddl_outcome result_in(const wire::DdlVote& vote) {
+  return {vote.has_failed(), vote.error(), vote.is_partial()};
+}
+
 /// A success needs half of the voters, and a failure more. If all have voted and none has that, the most
 /// frequent result counts, and among those a success or else the first.
 std::optional<ddl_outcome> verdict_of(const std::vector<ddl_outcome>& results, std::size_t voters) {
@@ -36,10 +40,6 @@ std::optional<ddl_outcome> verdict_of(const std::vector<ddl_outcome>& results, s
 }
 
 }  // namespace
-
-ddl_outcome outcome_of(const wire::DdlVote& vote) {
-  return {vote.has_failed(), vote.error(), vote.is_partial()};
-}
 
 bool ddl_votes::statement::has_result_of(const uuid& server) const {
   return std::ranges::any_of(results, [&](const auto& each) { return each.first == server; });
@@ -162,7 +162,7 @@ void ddl_votes::hear_vote(const wire::DdlVote& vote) {
     status.decided = vote.kind() == wire::DdlVote::SKIP     ? decision::skip
                      : vote.kind() == wire::DdlVote::CANCEL ? decision::cancel
                                                             : decision::run;
-    status.verdict = outcome_of(vote);
+    status.verdict = result_in(vote);
     status.replacement = vote.replacement();
     status.grants.assign(vote.grants().begin(), vote.grants().end());
   }
@@ -171,8 +171,8 @@ void ddl_votes::hear_vote(const wire::DdlVote& vote) {
     for (const std::string& voter : vote.voters()) ddl.voters->insert(server_in(voter));
   }
   if (vote.kind() == wire::DdlVote::RESULT && !ddl.has_result_of(server)) {
-    ddl.results.emplace_back(server, outcome_of(vote));
-    if (status.is_final) return name_if_outvoted(change, ddl, server, outcome_of(vote));
+    ddl.results.emplace_back(server, result_in(vote));
+    if (status.is_final) return name_if_outvoted(change, ddl, server, result_in(vote));
     status.has_ended_streams = status.has_ended_streams || vote.has_ended_streams();
   }
   settle(change, ddl);
@@ -276,7 +276,7 @@ std::optional<wire::DdlVote> ddl_votes::vote_due(const statement& ddl) const {
     vote.emplace().set_kind(wire::DdlVote::SKIP);
   } else if (status.decided == decision::run && ddl.own && !ddl.is_nonblocking && !ddl.has_result_of(own_)) {
     const bool has_run = ddl.own->kind() == wire::DdlVote::RESULT || ddl.own->kind() == wire::DdlVote::SKIP;
-    const bool is_news = !status.is_final || !outcome_of(*ddl.own).agrees_with(status.verdict);
+    const bool is_news = !status.is_final || !result_in(*ddl.own).agrees_with(status.verdict);
     if (has_run && is_news) vote.emplace(*ddl.own).set_kind(wire::DdlVote::RESULT);
   }
   return vote && ddl.sent != vote->kind() ? vote : std::nullopt;

@@ -18,8 +18,6 @@
 
 namespace hauberk::wsrep {
 
-[[nodiscard]] ddl_outcome outcome_of(const wire::DdlVote& vote);
-
 /// What the log has said of a statement so far.
 struct ddl_status {
   enum class decision : std::uint8_t {

@@ -28,7 +28,7 @@ class stream_reader final : private sequence_taker {
         from_(from),
         problems_(problems),
         is_chosen_(is_chosen),
-        order_(*this, of.out.refusals, sizes.index, sizes.checkpoints) {}
+        order_(*this, of.out.refusals, sizes) {}
 
   /// Where the server's data are; nothing: the group begins with this server. `index` is the certifier's at
   /// that position. `takes_over`: it ran with Galera until now.
