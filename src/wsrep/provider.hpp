@@ -98,7 +98,7 @@ class provider {
   std::atomic<group*> for_signals_{nullptr};
   std::atomic<bool> has_had_applier_{false}, is_connecting_{false};
   std::atomic<const os::wake_word*> paused_by_{nullptr};  // stands for its thread
-  std::shared_ptr<void> health_port_;  // it stays open between two connections
+  std::shared_ptr<void> health_port_;                     // it stays open between two connections
 
  public:
   // Behind the node, since DDL and copies that are still open use it when they are destroyed.

@@ -122,8 +122,9 @@ void clients::cancel(transaction& change) {
   const std::optional<ddl_status> end = await_verdict(of_, change.at);
   const bool is_cancelled = end && end->decided == ddl_status::decision::cancel;
   if (end && !is_cancelled)
-    of_.fail_and_restart("this server was out of the cluster while it refused a client's DDL. It ends, and catches up "
-               "at its next start");
+    of_.fail_and_restart(
+        "this server was out of the cluster while it refused a client's DDL. It ends, and catches up "
+        "at its next start");
   change.released.put(false);
   is_cancelled ? of_.pass(change.at) : of_.lose(change.at);
 }

@@ -135,7 +135,7 @@ ddl_origin::ddl_origin(node& shell, transaction& ddl, std::span<const abi::key> 
       (renames_tables(statement_) && std::ranges::none_of(keys_, is_temporary));
   wire::Ddl& terms = ddl.ddl.emplace();
   terms.set_runs_if_orphaned(are_privileges_checked && !depends_on_local_rows && !names_only_logs() &&
-                              !has_volatile_default(statement_));
+                             !has_volatile_default(statement_));
   const ddl_settings settings = settings_for(names_, statement_);
   terms.mutable_settings()->insert(settings.begin(), settings.end());
   if (const std::optional<account> acting = account_for(names_, statement_)) {

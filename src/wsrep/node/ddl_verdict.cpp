@@ -36,7 +36,8 @@ std::optional<ddl_status> await_status(node& of, position_t change,
   ddl_status status = of.ask(&ddl_votes::status_of, change);
   if (!status.is_lost) return status;
   of.keep(&folder_state::set_apart, true);
-  of.fail_and_restart(fmt::format("another server has passed the DDL at position {}, and a crash has taken from the log "
+  of.fail_and_restart(
+      fmt::format("another server has passed the DDL at position {}, and a crash has taken from the log "
                   "how that has ended. This server ends, and takes a copy at its next start",
                   change));
   return std::nullopt;

@@ -26,7 +26,8 @@ namespace {
 bool drop_void_parts(node& at, const recovered_position& where, void* applier, bool& is_last) {
   const auto voided = at.voided.take_unapplied();
   if (!voided) {
-    at.fail_and_restart("a change of the schema has met a streamed transaction that may be committed at the other servers. "
+    at.fail_and_restart(
+        "a change of the schema has met a streamed transaction that may be committed at the other servers. "
         "This server ends, and takes a copy of the state at its next start");
     return false;
   }
@@ -79,8 +80,9 @@ bool stops_at_unnoted_change(node& at, const remote_set& set) {
   if (!at.folder.with(&folder_state::may_hide_ddl)) return false;
   at.lose(set.at);
   at.keep(&folder_state::mark_in_doubt);
-  at.fail_and_restart("the tables came without hauberk.record.gvwstate.dat, and DDL follows their position. They may "
-            "have a part of that DDL already. This server ends, and takes an SST at its next start");
+  at.fail_and_restart(
+      "the tables came without hauberk.record.gvwstate.dat, and DDL follows their position. They may "
+      "have a part of that DDL already. This server ends, and takes an SST at its next start");
   return true;
 }
 
@@ -315,7 +317,8 @@ task late_statement_task(node& at, position_t change, position_t after) {
       at.keep(&folder_state::set_outcome, known);
     if (goes_on() && !known && !statement) {
       at.keep(&folder_state::mark_in_doubt);
-      at.fail_and_restart(at.folder.statements.path() + " is gone. This server ends, and takes a copy at its next start");
+      at.fail_and_restart(at.folder.statements.path() +
+                          " is gone. This server ends, and takes a copy at its next start");
     }
     if (goes_on() && statement)
       at.report_statement({statement->events.data(), statement->events.size()}, known.has_value());

@@ -45,8 +45,7 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
              : has_unconfirmed_ddl ? ddl_votes::data::unconfirmed
                                    : ddl_votes::data::sound);
   const bool is_copy =
-      of_.decide(&stays::enter, here, of_.folder.may_have_parts(),
-                 of_.folder.with(&folder_state::members));
+      of_.decide(&stays::enter, here, of_.folder.may_have_parts(), of_.folder.with(&folder_state::members));
   awaits_take_over_ = takes_over && here && !is_copy;
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
   const bool may_go_on = is_chosen_ || !is_unverified();
@@ -434,8 +433,9 @@ bool stream_reader::take_progress(const ordered& one, const wire::Progress& said
   if (heard == news::missed && !began_apart_) {
     of_.lose(one.at);
     of_.keep(&folder_state::mark_in_doubt);
-    of_.fail_and_restart("these tables are from the middle of the DDL at position " + std::to_string(said.change()) +
-            ", and their record is not. This server ends, and takes a copy of the state at its next start");
+    of_.fail_and_restart(
+        "these tables are from the middle of the DDL at position " + std::to_string(said.change()) +
+        ", and their record is not. This server ends, and takes a copy of the state at its next start");
     return true;
   }
   if (heard == news::ends) {
