@@ -351,6 +351,8 @@ void sequencer::enter(const view& now) {
   advance(now.start, false);
 }
 
+bool sequencer::is_skipped(position_t at) const { return !skips_.empty() && at >= skips_.begin()->first; }
+
 // The server is shown one view for all of it, at its end. So no data have a position in between, and those
 // that do are known to be others.
 void sequencer::skip(const ordered& one, const received_set& got) {

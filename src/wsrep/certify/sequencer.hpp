@@ -159,9 +159,7 @@ class sequencer {
   bool handle(const view& now);
   bool handle(const filler& none);
 
-  [[nodiscard]] bool is_skipped(position_t at) const {
-    return !skips_.empty() && at >= skips_.begin()->first;
-  }
+  [[nodiscard]] bool is_skipped(position_t at) const;
   void skip(const ordered& one, const received_set& got);
   void enter(const view& now);
   void advance(position_t at, bool is_refused);

@@ -49,6 +49,7 @@ bool views::take_set(const ordered& one, bool has_passed, bool is_part, position
 
 bool views::take_note(const ordered& one, const wire::Message& said, position_t applied) {
   stay_.last = one.at;
+  // Its sender had sent no fragment before the view with that number.
   if (stay_.doubted && said.no_parts_before() >= stay_.first_view_number) {
     stay_.doubted->erase(std::string(one.sender));
     settle_earlier_parts();

@@ -45,7 +45,8 @@ void stream_reader::start(const std::optional<recovered_position>& here, std::op
              : has_unconfirmed_ddl ? ddl_votes::data::unconfirmed
                                    : ddl_votes::data::sound);
   const bool is_copy =
-      of_.decide(&stays::enter, here, of_.folder.may_have_parts(), of_.folder.with(&folder_state::members));
+      of_.decide(&stays::enter, here, !of_.folder.with(&folder_state::servers_with_parts).empty(),
+                 of_.folder.with(&folder_state::members));
   awaits_take_over_ = takes_over && here && !is_copy;
   is_copy ? of_.out.refusals.forget(at) : of_.out.refusals.start(at);
   const bool may_go_on = is_chosen_ || !is_unverified();
