@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "mesh/machine.hpp"
+#include "mesh/mesh.hpp"
 
 namespace hauberk::mesh {
 namespace {
@@ -37,13 +37,13 @@ constexpr base::duration move_gap = 100ms;
 
 }  // namespace
 
-unsigned mesh::machine::rank(const link_state& link) const {
-  if (!allowed) return 2;
-  if (link.policy == allowed->prepared.value_or(allowed->active)) return 2;
-  return link.policy == allowed->active ? 1 : 0;
+unsigned mesh::rank(const link_state& link) const {
+  if (!allowed_) return 2;
+  if (link.policy == allowed_->prepared.value_or(allowed_->active)) return 2;
+  return link.policy == allowed_->active ? 1 : 0;
 }
 
-bool mesh::machine::wins(time_point now, const link_state& newer, const link_state& older) const {
+bool mesh::wins(time_point now, const link_state& newer, const link_state& older) const {
   // A peer that dials late, by a policy that is not our first choice, has lost the old link or that policy.
   if (rank(newer) != rank(older))
     return rank(newer) > rank(older) || (!newer.dialled && now - older.since >= crossing_max);
@@ -57,38 +57,38 @@ bool mesh::machine::wins(time_point now, const link_state& newer, const link_sta
 
 // A link came up. The first one is used; of two the side that decides takes the better one at once, the
 // other side waits to be told (`follow`).
-void mesh::machine::choose(time_point now, connection_id id, const uuid& process) {
-  process_state& state = processes[process];
+void mesh::choose(time_point now, connection_id id, const uuid& process) {
+  process_state& state = processes_[process];
   if (!state.used) return use(state, id);
   const connection_id old = *state.used;
-  if (!decides(process) || !wins(now, links.at(id), links.at(old))) return retire(now, id);
+  if (!decides(process) || !wins(now, links_.at(id), links_.at(old))) return retire(now, id);
   const bool was_settled =
-      now - links.at(old).since >= crossing_max || rank(links.at(old)) != rank(links.at(id));
+      now - links_.at(old).since >= crossing_max || rank(links_.at(old)) != rank(links_.at(id));
   replace(state, id);
-  links.at(id).is_successor = was_settled;
+  links_.at(id).is_successor = was_settled;
   if (!was_settled) return retire(now, old);
-  links.at(old).close_at = now + farewell_gap;
+  links_.at(old).close_at = now + farewell_gap;
 }
 
 // `peers` is the first frame on a link that the other side uses. So the side that does not decide switches to
 // the link on which it arrives, and both announce that link to their replicas before any frame on it. A link
 // that was left is not used again, since frames that came on it meanwhile are lost.
-void mesh::machine::follow(time_point now, connection_id id) {
-  const link_state& link = links.at(id);
-  process_state& state = processes[link.process];
+void mesh::follow(time_point now, connection_id id) {
+  const link_state& link = links_.at(id);
+  process_state& state = processes_[link.process];
   if (decides(link.process) || link.was_used || link.is_closing) return;
   const auto old = state.used;
   replace(state, id);
   if (old) retire(now, *old);
 }
 
-void mesh::machine::replace(process_state& process, connection_id id) {
-  if (process.used) effects.emplace_back(peer_down{links.at(*process.used).process});
+void mesh::replace(process_state& process, connection_id id) {
+  if (process.used) effects_.emplace_back(peer_down{links_.at(*process.used).process});
   use(process, id);
 }
 
-void mesh::machine::use(process_state& process, connection_id id) {
-  link_state& link = links.at(id);
+void mesh::use(process_state& process, connection_id id) {
+  link_state& link = links_.at(id);
   const bool is_news = !process.used;
   process.used = id;
   link.was_used = true;
@@ -98,13 +98,13 @@ void mesh::machine::use(process_state& process, connection_id id) {
   if (is_news) {
     tell_all();
   } else {
-    effects.emplace_back(tell{id, known()});
+    effects_.emplace_back(tell{id, known()});
   }
-  effects.emplace_back(peer_up{link.process, process.name, id});
+  effects_.emplace_back(peer_up{link.process, process.name, id});
 }
 
-void mesh::machine::retire(time_point now, connection_id id) {
-  link_state& link = links.at(id);
+void mesh::retire(time_point now, connection_id id) {
+  link_state& link = links_.at(id);
   if (decides(link.process)) {
     close_duplicate(id, link);
   } else {
@@ -112,20 +112,20 @@ void mesh::machine::retire(time_point now, connection_id id) {
   }
 }
 
-void mesh::machine::close_duplicate(connection_id id, link_state& link) {
+void mesh::close_duplicate(connection_id id, link_state& link) {
   link.is_closing = true;
   close(id, errc::closed, std::string(words_duplicate) + ": of two between the same processes one stays");
 }
 
-void mesh::machine::close(connection_id id, errc code, std::string why) {
-  effects.emplace_back(close_link{id, hauberk::error(code, std::move(why))});
+void mesh::close(connection_id id, errc code, std::string why) {
+  effects_.emplace_back(close_link{id, hauberk::error(code, std::move(why))});
 }
 
 // True if the link in use has to be replaced. `turn` is its number among those that are planned at this
 // moment. A link that was planned before keeps its time.
-bool mesh::machine::plan_renewal(time_point now, unsigned turn, process_state& process) {
+bool mesh::plan_renewal(time_point now, unsigned turn, process_state& process) {
   if (!process.used || process.is_forgotten) return false;
-  const link_state& link = links.at(*process.used);
+  const link_state& link = links_.at(*process.used);
   if (!is_stale(link)) return false;
   const bool moves = rank(link) < 2;
   time_point due = moves ? now + move_delay : std::max(now, link.since + renewal_age);
@@ -137,11 +137,11 @@ bool mesh::machine::plan_renewal(time_point now, unsigned turn, process_state& p
 }
 
 // Spread a little, so that not all links change in one moment.
-void mesh::machine::move_all(time_point now) {
-  for (auto& [address, entry] : addresses.all()) entry.trouble_prepared.clear();  // of another one
+void mesh::move_all(time_point now) {
+  for (auto& [address, entry] : addresses_) entry.trouble_prepared.clear();  // of another one
   unsigned turn = 0;
-  for (auto& [owner, process] : processes) {
-    if (!process.used || rank(links.at(*process.used)) == 2) continue;
+  for (auto& [owner, process] : processes_) {
+    if (!process.used || rank(links_.at(*process.used)) == 2) continue;
     process.renew_at = base::never;  // what was planned may be later than a move
     if (plan_renewal(now, turn, process)) ++turn;
   }
@@ -149,11 +149,11 @@ void mesh::machine::move_all(time_point now) {
 
 // Ends links by a policy that is gone: at once, except links by a policy that was given up before it was in
 // force.
-void mesh::machine::end_links(time_point now) {
+void mesh::end_links(time_point now) {
   std::vector<connection_id> over;
-  for (auto& [id, link] : links) {
+  for (auto& [id, link] : links_) {
     if (link.is_closing || is_allowed(link.policy)) continue;
-    if (link.policy == given_up) continue;
+    if (link.policy == given_up_) continue;
     link.is_closing = true;  // all, before one of them is taken for another's spare
     over.push_back(id);
   }
@@ -162,21 +162,21 @@ void mesh::machine::end_links(time_point now) {
   for (const connection_id id : over) drop(now, id, why);
 }
 
-void mesh::machine::drop(time_point now, connection_id id, const hauberk::error& why) {
-  const link_state link = links.at(id);
-  const auto process = processes.find(link.process);
-  if (process != processes.end() && process->second.used == id) lost(now, link.process, link, why);
-  effects.emplace_back(close_link{id, why});
+void mesh::drop(time_point now, connection_id id, const hauberk::error& why) {
+  const link_state link = links_.at(id);
+  const auto process = processes_.find(link.process);
+  if (process != processes_.end() && process->second.used == id) lost(now, link.process, link, why);
+  effects_.emplace_back(close_link{id, why});
 }
 
 // Make before break: a second link is dialled beside the one in use, and takes its place as any newer one
 // does.
-void mesh::machine::renew(time_point now) {
-  for (auto& [owner, process] : processes) {
+void mesh::renew_due(time_point now) {
+  for (auto& [owner, process] : processes_) {
     if (process.renew_at > now) continue;
     process.renew_at = base::never;
-    if (!process.used || process.is_forgotten || !is_stale(links.at(*process.used))) continue;
-    const bool moves = rank(links.at(*process.used)) < 2;
+    if (!process.used || process.is_forgotten || !is_stale(links_.at(*process.used))) continue;
+    const bool moves = rank(links_.at(*process.used)) < 2;
     dial_again(owner, process);
     const base::duration pause =
         (moves ? move_retry_min : renewal_retry_min) * (1U << std::min(process.renewals, 4U));
@@ -185,67 +185,66 @@ void mesh::machine::renew(time_point now) {
   }
 }
 
-void mesh::machine::dial_again(const uuid& owner, process_state& process) {
-  auto& all = addresses.all();
-  auto best = all.end();
-  const auto order = [this](const book::entries::value_type& one) {  // unreachable ones take turns
+void mesh::dial_again(const uuid& owner, process_state& process) {
+  auto best = addresses_.end();
+  const auto order = [this](const address_book::value_type& one) {  // unreachable ones take turns
     return std::pair(one.second.is_unreachable ? one.second.due : time_point{},
                      preference(one.first, one.second));
   };
-  for (auto at = all.begin(); at != all.end(); ++at) {
+  for (auto at = addresses_.begin(); at != addresses_.end(); ++at) {
     if (at->second.owner != owner || at->second.is_self) continue;
     if (at->second.pending != 0) return;  // a dial to it is under way
-    if (best == all.end() || order(*at) < order(*best)) best = at;
+    if (best == addresses_.end() || order(*at) < order(*best)) best = at;
   }
-  if (best != all.end()) {
+  if (best != addresses_.end()) {
     begin_dial(best->first, best->second, false);
   } else if (process.renewals == 0) {
-    words(base::level::warning,
-          "mesh: the link to " + process.name +
-              " keeps its old certificates until that node connects: its address is not known here");
+    words_(base::level::warning,
+           "mesh: the link to " + process.name +
+               " keeps its old certificates until that node connects: its address is not known here");
   }
 }
 
 // While a policy is prepared, dials use it. If there is no link at all, the two policies take turns, since
 // the other side may not know the new one yet.
-void mesh::machine::begin_dial(const std::string& address, book_entry& entry, bool may_fall_back) {
+void mesh::begin_dial(const std::string& address, book_entry& entry, bool may_fall_back) {
   const bool falls_back = std::exchange(entry.falls_back, false) && may_fall_back;
-  entry.is_prepared = allowed && allowed->prepared && !falls_back;
-  const std::uint64_t token = addresses.begin(entry);
-  const auto owner = entry.is_guess ? processes.find(entry.owner) : processes.end();
-  effects.emplace_back(
-      dial{token, address, entry.is_prepared, owner == processes.end() ? "" : owner->second.name});
+  entry.is_prepared = allowed_ && allowed_->prepared && !falls_back;
+  ++entry.attempts;
+  entry.pending = ++token_last_;
+  const auto owner = entry.is_guess ? processes_.find(entry.owner) : processes_.end();
+  effects_.emplace_back(
+      dial{entry.pending, address, entry.is_prepared, owner == processes_.end() ? "" : owner->second.name});
 }
 
 // The link in use ended: go on with another one, or dial again.
-void mesh::machine::lost(time_point now, const uuid& process, const link_state& link,
-                         const hauberk::error& why) {
-  process_state& state = processes[process];
+void mesh::lost(time_point now, const uuid& process, const link_state& link, const hauberk::error& why) {
+  process_state& state = processes_[process];
   state.used.reset();
-  effects.emplace_back(peer_down{process});
+  effects_.emplace_back(peer_down{process});
   std::optional<connection_id> spare;
-  for (auto& [id, other] : links) {
+  for (auto& [id, other] : links_) {
     if (other.process != process || other.is_closing) continue;
     if (other.was_used) {
       close_duplicate(id, other);
-    } else if (!spare || rank(other) > rank(links.at(*spare)) ||
-               (rank(other) == rank(links.at(*spare)) && other.since >= links.at(*spare).since)) {
+    } else if (!spare || rank(other) > rank(links_.at(*spare)) ||
+               (rank(other) == rank(links_.at(*spare)) && other.since >= links_.at(*spare).since)) {
       spare = id;
     }
   }
   if (spare) return use(state, *spare);
-  words(why.code == errc::closed ? level_for(process) : base::level::info,
-        "mesh: the link to " + state.name + " ended: " + why.text,
-        {{"peer", state.name}, {"address", state.address}});
+  words_(why.code == errc::closed ? level_for(process) : base::level::info,
+         "mesh: the link to " + state.name + " ended: " + why.text,
+         {{"peer", state.name}, {"address", state.address}});
   const bool told_duplicate = why.text.find(words_duplicate) != std::string::npos;
-  for (auto& [address, entry] : addresses.all()) {
+  for (auto& [address, entry] : addresses_) {
     if (entry.owner != process || entry.is_self) continue;
     if (now - link.since >= settled) entry.attempts = 0;
     entry.trouble = why.text;
-    entry.due = now + addresses.pause(entry);
-    if (told_duplicate) entry.due += addresses.courtesy();  // the peer's other link is about to come up here
+    entry.due = now + pause(entry);
+    if (told_duplicate) entry.due += courtesy();  // the peer's other link is about to come up here
   }
-  if (state.is_displaced) effects.emplace_back(peer_refused{process});
+  if (state.is_displaced) effects_.emplace_back(peer_refused{process});
   if (state.is_forgotten || state.is_displaced) drop_addresses(now, process);
   tidy_process(process);
   tell_all();

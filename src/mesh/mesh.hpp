@@ -12,15 +12,17 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
 
+#include "base/limits.hpp"
 #include "base/log.hpp"
+#include "base/random.hpp"
 #include "base/time.hpp"
 #include "hauberk/error.hpp"
 #include "mesh/messages.hpp"
@@ -92,12 +94,57 @@ struct tell {
 };
 using effect = std::variant<dial, close_link, peer_up, peer_down, peer_refused, tell>;
 
+// ---- state ----
+inline constexpr std::size_t addresses_max = base::limits::members_max * 4;
+
+struct book_entry {
+  bool is_seed = false;          ///< from the options: never dropped
+  bool is_announced = false;     ///< its owner (or a peer of it) said that it listens here
+  bool is_guess = false;         ///< only seen on a link: no node but its owner is accepted here
+  bool is_unreachable = false;   ///< the last dial made no connection
+  bool is_self = false;          ///< it turned out to be this very process: never dialled again
+  uuid owner;                    ///< the process that answers here, as far as we know
+  std::uint64_t pending = 0;     ///< token of the dial under way, 0 = none
+  bool is_prepared = false;      ///< that dial goes by the policy that is prepared
+  bool falls_back = false;       ///< such a dial was rejected: the next one goes by the policy in force
+  unsigned attempts = 0;         ///< dials since it last held a link for a while
+  time_point due{};              ///< when it may be dialled next
+  std::string trouble;           ///< why the last dial or link ended, for people
+  std::string trouble_prepared;  ///< the same of dials by the prepared policy, while there is one
+};
+
+struct link_state {
+  uuid process;
+  std::string remote;  ///< the peer's host as the socket sees it
+  bool dialled = false;
+  bool is_closing = false;
+  bool was_used = false;  ///< announced to the replica, now or before: never again
+  time_point since{};
+  time_point close_at = base::never;
+  std::uint64_t material = 0;  ///< number of the certificates it was made with
+  std::string policy;          ///< digest of the one it was made by
+  bool is_worn = false;        ///< its keys have been used enough
+  bool is_successor = false;   ///< it took the place of a settled one
+  std::uint8_t segment = 0;    ///< of the peer
+};
+
+struct process_state {
+  std::string name;
+  std::string address;      ///< where it listens, as far as it told; may be empty
+  std::string seen;         ///< where its link came from or led to; may be empty
+  bool is_reached = false;  ///< a dial of this node found it at `seen`
+  std::optional<connection_id> used;
+  bool is_displaced = false;          ///< another process answers at its address now
+  bool is_forgotten = false;          ///< no member any more: not dialled once its link ends
+  time_point renew_at = base::never;  ///< when the link in use is to be replaced, if it still has to be
+  unsigned renewals = 0;              ///< dials made for that
+};
+
+/// whereabouts.cpp learns addresses and dials them, links.cpp chooses and replaces links, and mesh.cpp has
+/// the rest.
 class mesh {
  public:
   mesh(settings how, std::uint64_t seed, base::logger words);
-  mesh(mesh&&) noexcept;
-  mesh& operator=(mesh&&) noexcept;
-  ~mesh();
 
   void start(time_point now);
   /// Uses other seeds and pauses from now on. A peer stays linked even if its address is no seed any more.
@@ -159,8 +206,78 @@ class mesh {
   [[nodiscard]] std::vector<std::string> troubles() const;
 
  private:
-  struct machine;
-  std::unique_ptr<machine> machine_;
+  using address_book = std::map<std::string, book_entry>;
+
+  [[nodiscard]] bool is_linked(const uuid& process) const { return connection_of(process).has_value(); }
+  [[nodiscard]] bool decides(const uuid& process) const { return how_.self < process; }
+  [[nodiscard]] book_entry* entry_at(const std::string& address);
+  [[nodiscard]] bool is_own_address(const std::string& address) const;
+  [[nodiscard]] bool owns_any(const uuid& process) const;
+  [[nodiscard]] book_entry* obtain(const std::string& address, time_point due);
+  [[nodiscard]] std::optional<std::string> finish_dial(std::uint64_t token);
+  [[nodiscard]] base::duration pause(const book_entry& entry);
+  [[nodiscard]] base::duration courtesy();
+
+  /// Links with nodes that are not members come and go at every start.
+  [[nodiscard]] base::level level_for(const uuid& process) const {
+    return members_.contains(process) ? base::level::info : base::level::debug;
+  }
+  [[nodiscard]] std::string stolen_from(const uuid& process, const std::string& name) const;
+  void add_seeds(time_point now);
+  void learn_hello(time_point now, const std::string& address, const hello& peer);
+  void answered(const std::string& address, book_entry& entry, const hello& peer);
+  void displace(const uuid& old, const uuid& by, const std::string& address);
+  void choose(time_point now, connection_id id, const uuid& process);
+  [[nodiscard]] bool wins(time_point now, const link_state& newer, const link_state& older) const;
+  void follow(time_point now, connection_id id);
+  void replace(process_state& process, connection_id id);
+  void use(process_state& process, connection_id id);
+  void retire(time_point now, connection_id id);
+  void close_duplicate(connection_id id, link_state& link);
+  void close(connection_id id, errc code, std::string why);
+  /// How good the policy of a link is: 2 is best, 0 means that the link ends soon.
+  [[nodiscard]] unsigned rank(const link_state& link) const;
+  [[nodiscard]] bool is_allowed(const std::string& policy) const {
+    return !allowed_ || policy == allowed_->active || policy == allowed_->prepared;
+  }
+  [[nodiscard]] bool is_stale(const link_state& link) const {
+    return link.is_worn || link.material < material_ || rank(link) < 2;
+  }
+  void end_links(time_point now);
+  void drop(time_point now, connection_id id, const hauberk::error& why);
+  void move_all(time_point now);
+  bool plan_renewal(time_point now, unsigned turn, process_state& process);
+  void renew_due(time_point now);
+  void dial_again(const uuid& owner, process_state& process);
+  void begin_dial(const std::string& address, book_entry& entry, bool may_fall_back);
+  void lost(time_point now, const uuid& process, const link_state& link, const hauberk::error& why);
+  void learn(time_point now, const peer_address& told, const std::string& teller_host);
+  void learn_seen(time_point now, const uuid& process, const std::string& address, bool is_reached);
+  void guess(time_point due, const uuid& process, const std::string& address);
+  /// Orders the addresses of one process: the lowest is dialled first.
+  [[nodiscard]] unsigned preference(const std::string& address, const book_entry& entry) const;
+  void drop_addresses(time_point now, const uuid& process);
+  void tidy_process(const uuid& process);
+  void note(const std::string& address, book_entry& entry, failure why, const std::string& text);
+  [[nodiscard]] peers known() const;
+  [[nodiscard]] bool may_dial(const book_entry& entry) const;
+  void schedule(time_point now);
+
+  settings how_;
+  base::logger words_;
+  base::random chance_;
+  address_book addresses_;
+  std::uint64_t token_last_ = 0;
+  std::map<uuid, process_state> processes_;
+  std::map<connection_id, link_state> links_;
+  std::map<uuid, std::string> members_;  ///< names by the newest view
+  std::deque<effect> effects_;
+  bool is_started_ = false;
+  std::uint64_t material_ = 0;  ///< links made with older certificates are to be replaced
+  std::optional<policies> allowed_;
+  std::optional<std::string>
+      given_up_;  ///< was prepared: links by it last until they are replaced, or until:
+  time_point given_up_end_{};
 };
 
 }  // namespace hauberk::mesh

@@ -2,7 +2,6 @@
 // more than needed, whatever crosses, breaks or restarts.
 #include "mesh/mesh.hpp"
 
-#include "mesh/book.hpp"
 #include "unit/mesh/groups.hpp"
 
 namespace hauberk::mesh::testing_ {
