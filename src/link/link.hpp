@@ -3,17 +3,22 @@
 // before that. It is not thread safe: it lives on its connection's strand.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
 #include "base/time.hpp"
+#include "link/greeting.hpp"
+#include "link/outbox.hpp"
 #include "mesh/messages.hpp"
 #include "tls/connection/pipe.hpp"
 #include "wire/codec.hpp"
@@ -82,25 +87,22 @@ class link {
  public:
   /// `as` is client for the side that dialled. `remote` is host:port, for messages to people only.
   link(settings how, tls::role as, std::string remote, time_point now);
-  link(link&&) noexcept;
-  link& operator=(link&&) noexcept;
-  ~link();
 
   // The socket's side.
-  [[nodiscard]] std::span<std::byte> input_space();
+  [[nodiscard]] std::span<std::byte> input_space() { return pipe_.input_space(); }
   void handle_input(time_point now, std::size_t bytes);
   void handle_end(std::string reason);  ///< end of file or a socket error; empty reason = clean end
   /// What seems to keep the greeting from coming, as far as the socket tells; empty = nothing known.
-  void suspect(std::string cause);
+  void suspect(std::string cause) { suspicion_ = std::move(cause); }
   /// Host names to resolve, once: the greeting waits for `handle_lookup`. Mostly there are none.
-  [[nodiscard]] std::vector<std::string> take_lookups();
+  [[nodiscard]] std::vector<std::string> take_lookups() { return std::exchange(lookups_, {}); }
   /// `is_listed`: the peer's address is that of one of those hosts.
   void handle_lookup(bool is_listed);
   /// Bytes to send now: encrypts from the outbox, control frames first, up to `output_bytes` at a time. Valid
   /// until `handle_output_written`.
   [[nodiscard]] std::span<const std::byte> output();
   void handle_output_written(std::size_t bytes);
-  [[nodiscard]] time_point next_deadline() const;
+  [[nodiscard]] time_point next_deadline() const { return std::min(deadline_, rekey_at_); }
   void handle_time(time_point now);
 
   // The group's side.
@@ -117,13 +119,94 @@ class link {
   void close(hauberk::error why);
   [[nodiscard]] std::optional<event> next_event();
 
-  [[nodiscard]] bool is_up() const;
-  [[nodiscard]] bool is_down() const;  ///< `down` was produced; when the output is empty, close the socket
-  [[nodiscard]] std::size_t queued_bytes() const;
+  [[nodiscard]] bool is_up() const { return now_in_ == state::up; }
+  /// `down` was produced; when the output is empty, close the socket.
+  [[nodiscard]] bool is_down() const { return now_in_ == state::down; }
+  [[nodiscard]] std::size_t queued_bytes() const { return queue_.queued_bytes() + staged_.size(); }
 
  private:
-  struct machine;
-  std::unique_ptr<machine> machine_;
+  enum class state { securing, greeting, up, down };
+
+  [[nodiscard]] const face& by() const { return is_by_prepared_ ? *how_.prepared : how_; }
+
+  // Input; entry.cpp judges the hello.
+  void advance();
+  void read_frames();
+  void take_frames();
+  void handle(wire::message&& what);
+  void greet(const mesh::hello& theirs);
+  void accept(const mesh::hello& theirs);
+  [[nodiscard]] std::optional<refusal> ask(const mesh::hello& theirs,
+                                           const tls::certificate* certificate) const;
+  void judge_again();
+  void handle_goodbye(const mesh::goodbye& said);
+
+  // Output.
+  void say(const wire::message& what) { queue_.push(wire::encode(what), 0); }
+  void fill_output();
+  bool encrypt(std::span<const std::byte> plain);
+  void mark_bulk();
+
+  // Ends.
+  void renew_keys();
+  void wear();
+  void go_up();
+  void go_down(error why, bool told_by_peer, tls::check failed = tls::check::other,
+               mesh::told_policy told = {});
+  void fail(errc code, const std::string& text, tls::check failed = tls::check::other) {
+    refuse({code, text, text, failed});
+  }
+  void refuse(const refusal& why, mesh::told_policy theirs = {});
+  [[nodiscard]] std::string where() const {
+    return (as_ == tls::role::client ? "link to " : "link from ") + remote_ + ": ";
+  }
+  [[nodiscard]] bool is_like_galera() const;
+  [[nodiscard]] std::string missing() const;
+  void drop_output();
+  void go_down_unable(const error& why);
+  void go_down_cut(const std::string& words);
+  void go_down_failed(const error& why) {
+    go_down({why.code, where() + why.text}, pipe_.told_by_peer(), pipe_.failed_check());
+  }
+
+  settings how_;
+  std::unique_ptr<settings> newest_;  ///< certificates that were loaded after this link was begun
+  tls::role as_;
+  std::string remote_;
+  bool is_by_prepared_;  ///< settled once the peer's hello is here
+  tls::pipe pipe_;
+  wire::reader reader_;
+  state now_in_ = state::securing;
+  time_point latest_;    ///< the newest `now`
+  time_point deadline_;  ///< of the greeting; once down, of the last words
+  bool deadline_is_linger_ = false;
+  time_point rekey_at_ = base::never;
+  bool is_worn_ = false;
+  bool is_cut_ = false;  ///< nothing can be sent any more
+  std::optional<mesh::hello> peer_;
+  struct unadmitted_peer {
+    mesh::hello hello;
+    std::string reason;
+  };
+  std::unique_ptr<unadmitted_peer> unadmitted_;  ///< waits for `handle_lookup`, or is refused
+  std::vector<std::string> lookups_;
+  std::optional<refusal> other_policy_;  ///< told only to a peer that is admitted
+  std::string called_;                   // the name in its hello, believed or not
+  std::string suspicion_;
+  bool has_heard_ = false;     ///< any byte
+  bool has_read_ = false;      ///< any byte behind the TLS handshake
+  std::vector<event> events_;  ///< from `next_event_` on; its memory is kept
+  std::size_t next_event_ = 0;
+
+  outbox queue_;
+  std::vector<std::byte> staged_;  ///< small pieces, gathered into a full record
+  struct mark {
+    std::uint64_t at = 0;  ///< this many bytes of output written: then these bulk frames have left
+    std::size_t bulk_bytes = 0;
+  };
+  std::deque<mark> marks_;
+  std::uint64_t written_bytes_ = 0;
+  bool is_shut_ = false;
 };
 
 }  // namespace hauberk::link

@@ -1,6 +1,5 @@
 #include "link/outbox.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "base/assert.hpp"
@@ -14,24 +13,19 @@ void outbox::push(frame_ptr frame, unsigned replaces) {
     return;
   }
   if (replaces != 0) {
-    const std::uint64_t number = control_first_ + control_.size();
-    const auto last =
-        std::find_if(newest_.begin(), newest_.end(), [&](auto& n) { return n.key == replaces; });
-    if (last == newest_.end()) {
-      newest_.push_back({replaces, number});
-    } else {
-      if (last->number >= control_first_) {
-        auto& older = control_[last->number - control_first_];
-        queued_bytes_ -= older->bytes;
-        older.reset();
-      }
-      last->number = number;
+    const auto [last, is_first] = newest_.try_emplace(replaces);
+    if (!is_first && last->second >= control_first_) {
+      auto& older = control_[last->second - control_first_];
+      queued_bytes_ -= older->bytes;
+      older.reset();
     }
+    last->second = control_first_ + control_.size();
   }
   control_.push_back(std::move(frame));
 }
 
-bool outbox::begin_next() {
+std::span<const std::byte> outbox::front() {
+  if (begun_ != nullptr) return run_;
   while (!control_.empty() && begun_ == nullptr) {
     begun_ = std::move(control_.front());
     control_.pop_front();
@@ -43,11 +37,6 @@ bool outbox::begin_next() {
   }
   piece_ = 0;
   run_ = begun_ == nullptr ? std::span<const std::byte>() : begun_->head.bytes();
-  return begun_ != nullptr;
-}
-
-std::span<const std::byte> outbox::front() {
-  if (begun_ == nullptr && !begin_next()) return {};
   return run_;
 }
 

@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <memory>
 #include <span>
-#include <vector>
 
 #include "wire/codec.hpp"
 
@@ -36,16 +36,10 @@ class outbox {
   void clear();
 
  private:
-  struct newest {
-    unsigned key = 0;
-    std::uint64_t number = 0;  ///< of the frame in the control lane, counted from the first ever pushed
-  };
-
-  bool begin_next();
-
   std::deque<frame_ptr> control_, bulk_;  ///< a replaced control frame leaves a null in its place
   std::uint64_t control_first_ = 0;       ///< the number of the frame at the front of `control_`
-  std::vector<newest> newest_;
+  std::map<unsigned, std::uint64_t>
+      newest_;  ///< by key: the number of that frame, counted from the first ever pushed
   frame_ptr begun_;
   std::span<const std::byte> run_;  ///< what is left of the bytes in front
   std::size_t piece_ = 0;           ///< the one behind them: of the payload of `begun_`
