@@ -3,7 +3,6 @@
 #include <lz4.h>
 #include <zstd.h>
 
-#include <cstring>
 #include <memory>
 
 #include "base/assert.hpp"
@@ -14,16 +13,10 @@ namespace {
 using scratch = std::vector<std::byte>;
 
 /// The pieces as one run of bytes: themselves if there is one, else copied to `gathered`.
-std::span<const std::byte> contiguous(std::span<const base::buffer> pieces, std::size_t bytes,
-                                      scratch& gathered) {
+std::span<const std::byte> contiguous(std::span<const base::buffer> pieces, scratch& gathered) {
   if (pieces.size() == 1) return pieces.front().bytes();
-  gathered.resize(bytes);
-  std::byte* at = gathered.data();
-  for (const auto& piece : pieces) {
-    if (piece.empty()) continue;
-    std::memcpy(at, piece.data(), piece.size());
-    at += piece.size();
-  }
+  gathered.clear();
+  for (const auto& piece : pieces) gathered.insert(gathered.end(), piece.data(), piece.data() + piece.size());
   return gathered;
 }
 
@@ -58,21 +51,13 @@ bool unpack_lz4(std::span<const std::byte> from, std::span<std::byte> into) {
 
 std::optional<base::buffer> compress(std::span<const base::buffer> pieces, std::size_t bytes,
                                      const compression& how) {
+  if (how.how == algorithm::none) return std::nullopt;
   thread_local scratch gathered, packed;
-  const auto from = contiguous(pieces, bytes, gathered);
+  const auto from = contiguous(pieces, gathered);
   // A block too small for what does not pay also stops the compressor early.
   packed.resize(bytes - bytes / 8);
-  std::size_t made = 0;
-  switch (how.how) {
-    case algorithm::none:
-      break;
-    case algorithm::lz4:
-      made = pack_lz4(from, packed);
-      break;
-    case algorithm::zstd:
-      made = pack_zstd(from, packed, how.level);
-      break;
-  }
+  const std::size_t made =
+      how.how == algorithm::lz4 ? pack_lz4(from, packed) : pack_zstd(from, packed, how.level);
   if (made == 0) return std::nullopt;
   return base::buffer::copy(std::span<const std::byte>(packed).first(made));
 }

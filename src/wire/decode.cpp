@@ -1,8 +1,11 @@
 // Frames to structs. Nothing of a frame is believed: each field is checked against its bound before it is
 // used, and protobuf only ever sees the head, so that it never copies a payload.
+#include <algorithm>
+#include <array>
 #include <optional>
 #include <span>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 #include "proto/hauberk.pb.h"
@@ -10,7 +13,6 @@
 #include "wire/codec.hpp"
 #include "wire/compress.hpp"
 #include "wire/mesh_fields.hpp"
-#include "wire/refused.hpp"
 #include "wire/replica_fields.hpp"
 #include "wire/taker.hpp"
 #include "wire/varint.hpp"
@@ -53,8 +55,8 @@ result<outline> scan(std::span<const std::byte> frame) {
   outline found;
   for (std::size_t at = 0; at < frame.size();) {
     const auto broken = [&] {
-      return refused("a whole field is expected at byte " + std::to_string(at) + " of a frame of " +
-                     std::to_string(frame.size()) + " bytes");
+      return error(errc::refused, "a whole field is expected at byte " + std::to_string(at) +
+                                      " of a frame of " + std::to_string(frame.size()) + " bytes");
     };
     const auto tag = read_varint(frame.subspan(at));
     if (!tag || tag->bytes == 0 || tag->value > 0xffffffffU || tag->value < 8) return broken();
@@ -66,8 +68,8 @@ result<outline> scan(std::span<const std::byte> frame) {
     if (number == payload_field) {
       if (wire != bytes_wire) return broken();
       if (value_at + *size != frame.size()) {
-        return refused("the payload is expected to be the last field of a frame, got " +
-                       std::to_string(frame.size() - value_at - *size) + " more bytes");
+        return error(errc::refused, "the payload is expected to be the last field of a frame, got " +
+                                        std::to_string(frame.size() - value_at - *size) + " more bytes");
       }
       found.payload_bytes = static_cast<std::size_t>(read_varint(frame.subspan(value_at))->value);
       found.payload_offset = frame.size() - found.payload_bytes;
@@ -77,8 +79,8 @@ result<outline> scan(std::span<const std::byte> frame) {
     if (number >= kind_first && number <= kind_last) {
       if (wire != bytes_wire) return broken();
       if (found.kind != 0) {
-        return refused("a frame has one kind, got kinds " + std::to_string(found.kind) + " and " +
-                       std::to_string(number));
+        return error(errc::refused, "a frame has one kind, got kinds " + std::to_string(found.kind) +
+                                        " and " + std::to_string(number));
       }
       found.kind = number;
     }
@@ -88,6 +90,12 @@ result<outline> scan(std::span<const std::byte> frame) {
   return found;
 }
 
+struct parsed_frame {
+  Frame& head;
+  const base::buffer& bytes;
+  const outline& found;
+};
+
 template <typename What>
 What take(taker& with, auto* from) {
   What made;
@@ -96,8 +104,8 @@ What take(taker& with, auto* from) {
 }
 
 /// The payloads of a frame: slices of it, or of one block of their own.
-std::vector<base::buffer> take_payloads(taker& with, const Frame& head, const base::buffer& frame,
-                                        const outline& found) {
+std::vector<base::buffer> take_payloads(taker& with, const parsed_frame& frame) {
+  const Frame& head = frame.head;
   std::vector<base::buffer> made;
   if (!with.check_list("the number of payloads in a frame", head.sizes_size(), limits::run_payloads_max)) {
     return made;
@@ -105,7 +113,7 @@ std::vector<base::buffer> take_payloads(taker& with, const Frame& head, const ba
   std::uint64_t bytes = 0;
   for (const std::uint32_t size : head.sizes()) bytes += size;
   if (!with.check("the payload of a frame", bytes, limits::frame_payload_bytes_max)) return made;
-  auto whole = frame.slice(found.payload_offset, found.payload_bytes);
+  auto whole = frame.bytes.slice(frame.found.payload_offset, frame.found.payload_bytes);
   if (head.compression() == NONE) {
     if (bytes != whole.size()) {
       with.fail("the sizes of a frame's payloads add up to " + std::to_string(bytes) + ", got " +
@@ -138,9 +146,9 @@ std::vector<base::buffer> take_payloads(taker& with, const Frame& head, const ba
 
 /// What `data` and `fetched` have in common: a run of whole payloads, or one chunk of one.
 template <typename Run>
-Run take_run(taker& with, Frame& head, const base::buffer& frame, const outline& found) {
-  Run made = take<Run>(with, &head);
-  made.payloads = take_payloads(with, head, frame, found);
+Run take_run(taker& with, const parsed_frame& frame) {
+  Run made = take<Run>(with, &frame.head);
+  made.payloads = take_payloads(with, frame);
   if (!with.problem.empty()) return made;
   with.check_range("payloads", made.first, made.payloads.size());
   if (made.total == 0) {
@@ -166,9 +174,9 @@ replica::order_item take_entry(taker& with, Entry* from) {
   return replica::order_view{take<replica::view_ptr>(with, from->mutable_view())};
 }
 
-replica::order take_order(taker& with, Frame& head) {
-  auto made = take<replica::order>(with, &head);
-  Order& from = *head.mutable_order();
+replica::order take_order(taker& with, const parsed_frame& frame) {
+  auto made = take<replica::order>(with, &frame.head);
+  Order& from = *frame.head.mutable_order();
   const int runs = from.run_sender_size();
   if (from.run_first_size() != runs || from.run_count_size() != runs) {
     with.fail("the columns of an order have one length, got " + std::to_string(runs) + ", " +
@@ -208,154 +216,118 @@ replica::order take_order(taker& with, Frame& head) {
   return made;
 }
 
-replica::change take_change(taker& with, ChangeRequest* from) {
+replica::change_request take_change(taker& with, const parsed_frame& frame) {
+  ChangeRequest* const from = frame.head.mutable_change_request();
   const int kinds =
       from->has_weight() + from->has_evict() + from->has_allow() + from->has_policy() + from->has_lead();
   if (kinds != 1) with.fail("a change is of one kind, got " + std::to_string(kinds) + " that are known here");
-  if (from->has_evict()) return take<replica::eviction>(with, from);
-  if (from->has_allow()) return take<replica::permission>(with, from);
-  if (from->has_lead()) return take<replica::lead_change>(with, from);
-  if (from->has_policy()) return take<replica::policy_change>(with, from);
-  return take<replica::weight_change>(with, from);
-}
-
-replica::relay take_relay(taker& with, Relay* from) {
-  const auto made = take<replica::relay>(with, from);
-  if (made.origin.is_nil() || made.target.is_nil()) with.fail("a relayed frame has an origin and a target");
-  return made;
+  if (from->has_evict()) return {from->id(), take<replica::eviction>(with, from)};
+  if (from->has_allow()) return {from->id(), take<replica::permission>(with, from)};
+  if (from->has_lead()) return {from->id(), take<replica::lead_change>(with, from)};
+  if (from->has_policy()) return {from->id(), take<replica::policy_change>(with, from)};
+  return {from->id(), take<replica::weight_change>(with, from)};
 }
 
 /// The payload of a frame that has just one; `what` it is, for people.
-base::buffer take_one(taker& with, const char* what, const Frame& head, const base::buffer& frame,
-                      const outline& found) {
-  auto all = take_payloads(with, head, frame, found);
+base::buffer take_one(taker& with, const char* what, const parsed_frame& frame) {
+  auto all = take_payloads(with, frame);
   if (!with.problem.empty()) return {};
   if (all.size() == 1) return std::move(all.front());
   with.fail(std::string(what) + " is one payload, got " + std::to_string(all.size()));
   return {};
 }
 
-mesh::list_answer take_list(taker& with, const Frame& head, const base::buffer& frame, const outline& found) {
-  mesh::list_answer made{take_one(with, "a revocation list", head, frame, found)};
+mesh::list_answer take_list(taker& with, const parsed_frame& frame) {
+  mesh::list_answer made{take_one(with, "a revocation list", frame)};
   with.check("the size of a revocation list", made.list.size(), limits::list_bytes_max);
   return made;
 }
 
-/// One of what replicas say; nothing, with a problem told to `with`, when `found.kind` is not known.
-std::optional<replica::body> take_body(taker& with, Frame& head, const base::buffer& frame,
-                                       const outline& found) {
-  switch (found.kind) {
-    case Frame::kDataFieldNumber:
-      return take_run<replica::data>(with, head, frame, found);
-    case Frame::kFetchedFieldNumber:
-      return take_run<replica::fetched>(with, head, frame, found);
-    case Frame::kOrderFieldNumber:
-      return take_order(with, head);
-    case Frame::kChangeRequestFieldNumber:
-      return replica::change_request{head.change_request().id(),
-                                     take_change(with, head.mutable_change_request())};
-    case Frame::kHeldFieldNumber:
-      return take<replica::held>(with, &head);
-    case Frame::kBeatFieldNumber:
-      return take<replica::beat>(with, &head);
-    case Frame::kFetchFieldNumber:
-      return take<replica::fetch>(with, &head);
-    case Frame::kResumeFieldNumber:
-      return take<replica::resume>(with, &head);
-    case Frame::kVoteRequestFieldNumber:
-      return take<replica::vote_request>(with, &head);
-    case Frame::kVoteFieldNumber:
-      return take<replica::vote>(with, &head);
-    case Frame::kEpochStartFieldNumber:
-      return take<replica::epoch_start>(with, &head);
-    case Frame::kHandoverFieldNumber:
-      return take<replica::handover>(with, &head);
-    case Frame::kJoinFieldNumber:
-      return take<replica::join>(with, &head);
-    case Frame::kJoinRefusedFieldNumber:
-      return take<replica::join_refused>(with, &head);
-    case Frame::kLeaveFieldNumber:
-      return take<replica::leave>(with, &head);
-    case Frame::kRemovedFieldNumber:
-      return take<replica::removed>(with, &head);
-    case Frame::kClaimFieldNumber:
-      return take<replica::claim>(with, &head);
-    case Frame::kPromiseFieldNumber:
-      return take<replica::promise>(with, &head);
-    case Frame::kLeaseRequestFieldNumber:
-      return take<replica::lease_request>(with, &head);
-    case Frame::kLeaseGrantFieldNumber:
-      return take<replica::lease_grant>(with, &head);
-    case Frame::kFenceRequestFieldNumber:
-      return take<replica::fence_request>(with, &head);
-    case Frame::kFenceAnswerFieldNumber:
-      return take<replica::fence_answer>(with, &head);
-    case Frame::kChangeAnswerFieldNumber:
-      return take<replica::change_answer>(with, &head);
-    case Frame::kEvictNoticeFieldNumber:
-      return take<replica::evict_notice>(with, &head);
-    case Frame::kEvictConsentFieldNumber:
-      return take<replica::evict_consent>(with, &head);
-    case Frame::kPolicyProofFieldNumber:
-      return take<replica::policy_proof>(with, &head);
-    case Frame::kSyncedFieldNumber:
-      return take<replica::synced>(with, &head);
-    case 0:
-      with.fail("a frame has one kind, got none");
-      return std::nullopt;
-    default:
-      with.fail("a frame of kind " + std::to_string(found.kind) + " is not known here (a newer version?)");
-      return std::nullopt;
+mesh::stream_data take_stream(taker& with, const parsed_frame& frame) {
+  return {take_one(with, "what a stream carries", frame), frame.head.stream_data().is_last()};
+}
+
+/// For kinds that need no more than their `convert`.
+template <typename What>
+What take_head(taker& with, const parsed_frame& frame) {
+  return take<What>(with, &frame.head);
+}
+
+/// What replicas say comes in an envelope, and only that may be relayed.
+template <typename What, What (*Take)(taker&, const parsed_frame&) = take_head<What>>
+message message_of(taker& with, const parsed_frame& frame) {
+  What made = Take(with, frame);
+  if constexpr (std::is_convertible_v<What, replica::body>) {
+    replica::relay by;
+    if (frame.head.has_relay()) {
+      convert(with, by, frame.head.mutable_relay());
+      if (by.origin.is_nil() || by.target.is_nil()) with.fail("a relayed frame has an origin and a target");
+    }
+    return replica::envelope{frame.head.seat(), std::move(made), by};
+  } else {
+    if (frame.head.has_relay())
+      with.fail(fmt::format("a frame of kind {} is never relayed", frame.found.kind));
+    return made;
   }
 }
 
-std::optional<message> take_message(taker& with, Frame& head, const base::buffer& frame,
-                                    const outline& found) {
-  switch (found.kind) {
-    case Frame::kHelloFieldNumber:
-      return take<mesh::hello>(with, &head);
-    case Frame::kWelcomeFieldNumber:
-      return mesh::welcome{};
-    case Frame::kGoodbyeFieldNumber:
-      return take<mesh::goodbye>(with, &head);
-    case Frame::kPeersFieldNumber:
-      return take<mesh::peers>(with, &head);
-    case Frame::kVisitorRequestFieldNumber:
-      return take<mesh::visitor_request>(with, &head);
-    case Frame::kVisitorAnswerFieldNumber:
-      return take<mesh::visitor_answer>(with, &head);
-    case Frame::kLinkReportFieldNumber:
-      return take<mesh::link_report>(with, &head);
-    case Frame::kMemberReportFieldNumber:
-      return take<mesh::member_report>(with, &head);
-    case Frame::kNodeReportFieldNumber:
-      return take<node_report>(with, &head);
-    case Frame::kListsFieldNumber:
-      return take<mesh::lists>(with, &head);
-    case Frame::kListRequestFieldNumber:
-      return take<mesh::list_request>(with, &head);
-    case Frame::kListAnswerFieldNumber:
-      return take_list(with, head, frame, found);
-    case Frame::kStreamDataFieldNumber:
-      return mesh::stream_data{take_one(with, "what a stream carries", head, frame, found),
-                               head.stream_data().is_last()};
-    case Frame::kStreamRoomFieldNumber:
-      return take<mesh::stream_room>(with, &head);
-    default: {
-      auto body = take_body(with, head, frame, found);
-      if (!body) return std::nullopt;
-      replica::relay by;
-      if (head.has_relay()) by = take_relay(with, head.mutable_relay());
-      return replica::envelope{head.seat(), std::move(*body), by};
-    }
-  }
-}
+struct known_kind {
+  std::uint32_t number;
+  message (*read)(taker&, const parsed_frame&);
+  bool has_payload = false;
+};
+
+/// Those of a commit come first.
+constexpr auto known_kinds = std::to_array<known_kind>({
+    {Frame::kDataFieldNumber, message_of<replica::data, take_run<replica::data>>, true},
+    {Frame::kOrderFieldNumber, message_of<replica::order, take_order>},
+    {Frame::kHeldFieldNumber, message_of<replica::held>},
+    {Frame::kSyncedFieldNumber, message_of<replica::synced>},
+    {Frame::kBeatFieldNumber, message_of<replica::beat>},
+    {Frame::kFenceRequestFieldNumber, message_of<replica::fence_request>},
+    {Frame::kFenceAnswerFieldNumber, message_of<replica::fence_answer>},
+    {Frame::kLeaseRequestFieldNumber, message_of<replica::lease_request>},
+    {Frame::kLeaseGrantFieldNumber, message_of<replica::lease_grant>},
+    {Frame::kFetchFieldNumber, message_of<replica::fetch>},
+    {Frame::kResumeFieldNumber, message_of<replica::resume>},
+    {Frame::kVoteRequestFieldNumber, message_of<replica::vote_request>},
+    {Frame::kVoteFieldNumber, message_of<replica::vote>},
+    {Frame::kEpochStartFieldNumber, message_of<replica::epoch_start>},
+    {Frame::kHandoverFieldNumber, message_of<replica::handover>},
+    {Frame::kJoinFieldNumber, message_of<replica::join>},
+    {Frame::kJoinRefusedFieldNumber, message_of<replica::join_refused>},
+    {Frame::kLeaveFieldNumber, message_of<replica::leave>},
+    {Frame::kRemovedFieldNumber, message_of<replica::removed>},
+    {Frame::kClaimFieldNumber, message_of<replica::claim>},
+    {Frame::kPromiseFieldNumber, message_of<replica::promise>},
+    {Frame::kChangeAnswerFieldNumber, message_of<replica::change_answer>},
+    {Frame::kEvictNoticeFieldNumber, message_of<replica::evict_notice>},
+    {Frame::kEvictConsentFieldNumber, message_of<replica::evict_consent>},
+    {Frame::kPolicyProofFieldNumber, message_of<replica::policy_proof>},
+    {Frame::kFetchedFieldNumber, message_of<replica::fetched, take_run<replica::fetched>>, true},
+    {Frame::kChangeRequestFieldNumber, message_of<replica::change_request, take_change>},
+    {Frame::kStreamDataFieldNumber, message_of<mesh::stream_data, take_stream>, true},
+    {Frame::kListAnswerFieldNumber, message_of<mesh::list_answer, take_list>, true},
+    {Frame::kStreamRoomFieldNumber, message_of<mesh::stream_room>},
+    {Frame::kHelloFieldNumber, message_of<mesh::hello>},
+    {Frame::kWelcomeFieldNumber, message_of<mesh::welcome>},
+    {Frame::kGoodbyeFieldNumber, message_of<mesh::goodbye>},
+    {Frame::kPeersFieldNumber, message_of<mesh::peers>},
+    {Frame::kVisitorRequestFieldNumber, message_of<mesh::visitor_request>},
+    {Frame::kVisitorAnswerFieldNumber, message_of<mesh::visitor_answer>},
+    {Frame::kLinkReportFieldNumber, message_of<mesh::link_report>},
+    {Frame::kMemberReportFieldNumber, message_of<mesh::member_report>},
+    {Frame::kListsFieldNumber, message_of<mesh::lists>},
+    {Frame::kListRequestFieldNumber, message_of<mesh::list_request>},
+    {Frame::kNodeReportFieldNumber, message_of<node_report>},
+});
+static_assert(known_kinds.size() == std::variant_size_v<replica::body> + std::variant_size_v<message> - 1);
 
 template <typename What>
 result<What> take_alone(auto* from) {
   taker with;
   What made = take<What>(with, from);
-  if (!with.problem.empty()) return refused(std::move(with.problem));
+  if (!with.problem.empty()) return error(errc::refused, std::move(with.problem));
   return made;
 }
 
@@ -365,40 +337,41 @@ result<message> decode(const base::buffer& frame) {
   const auto found = scan(frame.bytes());
   if (!found) return found.error();
   if (found->head_bytes > limits::frame_head_bytes_max) {
-    return refused("the head of a frame has at most " + std::to_string(limits::frame_head_bytes_max) +
-                   " bytes, got " + std::to_string(found->head_bytes));
+    return error(errc::refused, "the head of a frame has at most " +
+                                    std::to_string(limits::frame_head_bytes_max) + " bytes, got " +
+                                    std::to_string(found->head_bytes));
   }
   thread_local Frame head;
   taker with;
   std::optional<message> made;
+  const auto* const kind = std::ranges::find(known_kinds, found->kind, &known_kind::number);
   if (!head.ParseFromArray(frame.data(), static_cast<int>(found->head_bytes))) {
     with.fail("the head of a frame of kind " + std::to_string(found->kind) + " cannot be parsed");
+  } else if (found->kind == 0) {
+    with.fail("a frame has one kind, got none");
+  } else if (kind == known_kinds.end()) {
+    with.fail("a frame of kind " + std::to_string(found->kind) + " is not known here (a newer version?)");
   } else {
-    made = take_message(with, head, frame, *found);
-    const bool has_payload =
-        found->kind == Frame::kDataFieldNumber || found->kind == Frame::kFetchedFieldNumber ||
-        found->kind == Frame::kListAnswerFieldNumber || found->kind == Frame::kStreamDataFieldNumber;
-    if (made && head.has_relay() && !std::holds_alternative<replica::envelope>(*made))
-      with.fail("a frame of kind " + std::to_string(found->kind) + " is never relayed");
-    if (!has_payload && (head.sizes_size() != 0 || found->payload_bytes != 0)) {
+    made = kind->read(with, {head, frame, *found});
+    if (!kind->has_payload && (head.sizes_size() != 0 || found->payload_bytes != 0)) {
       with.fail("a frame of kind " + std::to_string(found->kind) + " has no payload, got " +
                 std::to_string(found->payload_bytes) + " bytes");
     }
   }
   if (found->head_bytes > kept_head_bytes_max) Frame().Swap(&head);
-  if (!with.problem.empty()) return refused(std::move(with.problem));
+  if (!with.problem.empty()) return error(errc::refused, std::move(with.problem));
   return std::move(*made);
 }
 
 result<replica::view_ptr> view_from(const std::string& bytes) {
   View read;
-  if (bytes.empty() || !read.ParseFromString(bytes)) return refused("it is no view");
+  if (bytes.empty() || !read.ParseFromString(bytes)) return error(errc::refused, "it is no view");
   return take_alone<replica::view_ptr>(&read);
 }
 
 result<replica::file_state> file_state_from(const std::string& bytes) {
   FileState read;
-  if (!read.ParseFromString(bytes)) return refused("it is no label of a history file");
+  if (!read.ParseFromString(bytes)) return error(errc::refused, "it is no label of a history file");
   return take_alone<replica::file_state>(&read);
 }
 

@@ -71,8 +71,6 @@ void put(Frame& frame, const mesh::hello& what) {
   padding.resize(wanted - std::min(wanted, frame.ByteSizeLong() - wanted));
 }
 
-void put(Frame& frame, const mesh::welcome&) { frame.mutable_welcome(); }
-
 void put(Frame& frame, const mesh::list_answer&) { frame.mutable_list_answer(); }
 
 void put(Frame& frame, const mesh::stream_data& what) {

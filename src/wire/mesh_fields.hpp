@@ -95,6 +95,8 @@ void convert(Way& way, maybe_const<mesh::hello> auto& what, Frame* frame) {
   }
 }
 
+void convert(auto&, maybe_const<mesh::welcome> auto&, Frame* frame) { frame->mutable_welcome(); }
+
 void convert(auto& way, maybe_const<mesh::told_policy> auto& what, ToldPolicy* in) {
   way.text(what.text, in->mutable_text(), policy_text_bound);
   way.list(what.anchors, in->mutable_anchors(), anchors_bound);

@@ -8,7 +8,6 @@
 #include "base/format.hpp"
 #include "wire/checksum.hpp"
 #include "wire/codec.hpp"
-#include "wire/refused.hpp"
 #include "wire/varint.hpp"
 
 namespace hauberk::wire {
@@ -64,20 +63,21 @@ result<std::optional<base::buffer>> reader::next() {
       return next();
     }
     if (begun[0] != frame_tag)
-      return refused(
-          fmt::format("a frame begins with byte 0x0A, got 0x{:02X}", std::to_integer<unsigned>(begun[0])));
+      return error(errc::refused, fmt::format("a frame begins with byte 0x0A, got 0x{:02X}",
+                                              std::to_integer<unsigned>(begun[0])));
     const auto after = begun.subspan(1);
     const auto length = *read_varint(after.first(std::min(after.size(), length_bytes_max)));
     if (length.bytes == 0 && after.size() < length_bytes_max) return std::optional<base::buffer>();
     if (length.bytes == 0 || length.value > frame_bytes_max_) {
-      return refused("a frame has at most " + std::to_string(frame_bytes_max_) + " bytes here, got " +
-                     (length.bytes == 0 ? "more" : std::to_string(length.value)));
+      return error(errc::refused, "a frame has at most " + std::to_string(frame_bytes_max_) +
+                                      " bytes here, got " +
+                                      (length.bytes == 0 ? "more" : std::to_string(length.value)));
     }
     wanted_ = 1 + length.bytes + static_cast<std::size_t>(length.value);
   }
   if (begun.size() < wanted_) return std::optional<base::buffer>();
   if (checksum_ && *std::exchange(checksum_, std::nullopt) != crc32c(begun.first(wanted_)))
-    return refused("a frame was damaged on its way: its checksum is that of other bytes");
+    return error(errc::refused, "a frame was damaged on its way: its checksum is that of other bytes");
   const std::size_t prefix =
       1 + read_varint(begun.subspan(1, std::min(length_bytes_max, wanted_ - 1)))->bytes;
   block_->retain();
