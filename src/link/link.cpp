@@ -77,7 +77,7 @@ void link::read_frames() {
     if (!got) return go_down_failed(got.error());
     if (*got == 0) return;
     if (!std::exchange(has_read_, true) && tls::is_of_galera(space.first(*got)))
-      return fail(errc::refused, tls::galera_words(), tls::check::foreign);
+      return fail(errc::refused, tls::galera_words, tls::check::foreign);
     reader_.filled(*got);
     take_frames();
   }

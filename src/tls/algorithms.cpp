@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <utility>
+
+#include "base/options.hpp"
 
 namespace hauberk::tls {
 namespace {
+
+using base::options::distance;
 
 // Authenticated encryption with forward secrecy, nothing else. The order is the order of preference.
 constexpr std::array<std::string_view, 13> allowed{
@@ -78,21 +81,6 @@ std::vector<std::string> split(std::string_view text) {
     at = end;
   }
   return parts;
-}
-
-/// Letters to insert, remove or replace to get from `a` to `b` (Levenshtein 1966).
-std::size_t distance(std::string_view a, std::string_view b) {
-  std::vector<std::size_t> row(b.size() + 1);
-  for (std::size_t j = 0; j <= b.size(); ++j) row[j] = j;
-  for (std::size_t i = 1; i <= a.size(); ++i) {
-    std::size_t corner = std::exchange(row[0], i);
-    for (std::size_t j = 1; j <= b.size(); ++j) {
-      const std::size_t replaced = corner + (a[i - 1] == b[j - 1] ? 0 : 1);
-      corner = row[j];
-      row[j] = std::min({row[j] + 1, row[j - 1] + 1, replaced});
-    }
-  }
-  return row[b.size()];
 }
 
 bool is_aead(std::string_view name) {

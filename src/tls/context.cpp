@@ -127,12 +127,6 @@ result<void> check_own_chain(const settings& from, const material& read, const c
   return good;
 }
 
-bool set_versions(SSL_CTX* ctx, const algorithms& spoken) {
-  const auto number = [](int version) { return version == 12 ? TLS1_2_VERSION : TLS1_3_VERSION; };
-  return SSL_CTX_set_min_proto_version(ctx, number(spoken.version_min)) == 1 &&
-         SSL_CTX_set_max_proto_version(ctx, number(spoken.version_max)) == 1;
-}
-
 bool set_ciphers(SSL_CTX* ctx, const algorithms& spoken) {
   if (SSL_CTX_set_ciphersuites(ctx, base::join(spoken.suites, ":").c_str()) != 1) return false;
   if (!spoken.ciphers.empty())
@@ -184,7 +178,9 @@ result<ssl_ctx_ptr> make_ctx(const context::state::source& by, X509_STORE* store
     return error(errc::internal, step + " failed: OpenSSL says \"" + take_openssl_reason() + "\"");
   };
   if (!set_rules(ctx.get(), store, from, looks_up)) return failed("setting up TLS");
-  if (!set_versions(ctx.get(), spoken))
+  const auto number = [](int version) { return version == 12 ? TLS1_2_VERSION : TLS1_3_VERSION; };
+  if (SSL_CTX_set_min_proto_version(ctx.get(), number(spoken.version_min)) != 1 ||
+      SSL_CTX_set_max_proto_version(ctx.get(), number(spoken.version_max)) != 1)
     return failed("socket.ssl_min_version: setting TLS " + spoken.versions_text());
   if (!set_ciphers(ctx.get(), spoken)) {
     ERR_clear_error();

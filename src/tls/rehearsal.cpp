@@ -3,9 +3,6 @@
 #include <openssl/ec.h>
 #include <openssl/x509v3.h>
 
-#include <array>
-#include <functional>
-
 #include "base/assert.hpp"
 
 namespace hauberk::tls {
@@ -84,20 +81,11 @@ bool works_with(const context::state& ours, EVP_PKEY* key, std::int64_t now) {
 
 /// A kind of key that can be used here; nothing: there is none.
 std::string usable_kind(const context::state& ours, std::int64_t now) {
-  struct candidate {
-    const char* name;
-    std::function<EVP_PKEY*()> make;
-  };
-  const std::array<candidate, 4> all{
-      {{"EC P-256", [] { return EVP_EC_gen("P-256"); }},
-       {"EC P-384", [] { return EVP_EC_gen("P-384"); }},
-       {"ED25519", [] { return EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"); }},
-       {"RSA 2048", [] { return EVP_RSA_gen(2048U); }}}};
-  for (const candidate& one : all) {
-    const key_ptr key(one.make());
-    if (works_with(ours, key.get(), now)) return one.name;
-  }
-  return {};
+  const auto works = [&](EVP_PKEY* made) { return works_with(ours, key_ptr(made).get(), now); };
+  if (works(EVP_EC_gen("P-256"))) return "EC P-256";
+  if (works(EVP_EC_gen("P-384"))) return "EC P-384";
+  if (works(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"))) return "ED25519";
+  return works(EVP_RSA_gen(2048U)) ? "RSA 2048" : "";
 }
 
 }  // namespace

@@ -6,7 +6,6 @@
 
 #include "base/assert.hpp"
 #include "tls/algorithms.hpp"
-#include "tls/connection/hello_tag.hpp"
 #include "tls/connection/spans.hpp"
 #include "tls/diagnosis/galera.hpp"
 #include "tls/diagnosis/words.hpp"
@@ -112,7 +111,13 @@ struct pipe::machine {
 
 pipe::pipe(const context& ours, role as, const std::string& tag) : machine_(std::make_unique<machine>()) {
   machine_->be_secured(ours, as);
-  if (!tag.empty()) send_tag(machine_->connection.get(), tag);
+  if (tag.empty()) return;
+  HAUBERK_ASSERT(tag.size() <= 255, "ALPN names have 1 to 255 bytes");
+  std::vector<unsigned char> list{static_cast<unsigned char>(tag.size())};
+  list.insert(list.end(), tag.begin(), tag.end());
+  HAUBERK_ASSERT(
+      SSL_set_alpn_protos(machine_->connection.get(), list.data(), static_cast<unsigned>(list.size())) == 0,
+      "out of memory");
 }
 
 pipe::pipe(std::vector<choice> among) : machine_(std::make_unique<machine>()) {
@@ -225,7 +230,7 @@ result<bool> pipe::machine::choose() {
   chosen = index;
   be_secured(*first->security, role::server);
   recognised = true;
-  found.tag.is_wanted = true;
+  found.wants_tag = true;
   return choose_by_tag();
 }
 
@@ -239,8 +244,8 @@ result<bool> pipe::machine::choose_by_tag() {
   if (why == SSL_ERROR_WANT_READ)
     return fail(error{errc::refused, during() + ": the peer's ClientHello has more than 16 KiB"});
   if (why != SSL_ERROR_WANT_CLIENT_HELLO_CB) return fail(openssl_failure(during(), found));
-  const auto asked = std::ranges::find_if(
-      among, [&](const choice& one) { return one.security && one.tag == found.tag.text; });
+  const auto asked =
+      std::ranges::find_if(among, [&](const choice& one) { return one.security && one.tag == found.tag; });
   if (asked != among.end() && asked - among.begin() != static_cast<std::ptrdiff_t>(chosen)) {
     bytes.in.refill(hello);
     choose(static_cast<std::size_t>(asked - among.begin()));
@@ -263,7 +268,7 @@ void pipe::machine::choose(std::size_t index) {
 result<void> pipe::machine::recognise() {
   const auto unread = bytes.in.unread();
   if (recognised || unread.empty()) return {};
-  if (is_of_galera(unread)) return fail(check::foreign, error{errc::refused, galera_words()});
+  if (is_of_galera(unread)) return fail(check::foreign, error{errc::refused, galera_words});
   const first_bytes first = ours ? recognise_tls(unread) : recognise_plain(unread);
   recognised = first.is == guess::expected;
   if (first.is != guess::foreign) return {};

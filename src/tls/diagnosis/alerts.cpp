@@ -1,9 +1,10 @@
-#include "tls/diagnosis/alerts.hpp"
-
+// A TLS alert that the peer sent us, for a person. An alert is a number and little more; what it is about is
+// found in our own certificate, in the chain that we have sent, and by our clock.
 #include <algorithm>
 #include <array>
 #include <string_view>
 
+#include "tls/diagnosis/words.hpp"
 #include "tls/openssl.hpp"
 #include "tls/trust/verify.hpp"
 

@@ -3,18 +3,13 @@
 
 #include <cstddef>
 #include <span>
-#include <string>
 
 namespace hauberk::tls {
 
-inline constexpr const char* galera_advice =
+inline constexpr const char* galera_words =
+    "the peer speaks Galera's protocol: it is garbd, or a server with Galera's provider. "
     "Neither can join this group: load Hauberk's provider at every server, and in the place of garbd run "
     "Hauberk's arbitrator, `hauberk node --stay` with pc.arbitrator=yes";
-
-[[nodiscard]] inline std::string galera_words() {
-  return std::string("the peer speaks Galera's protocol: it is garbd, or a server with Galera's provider. ") +
-         galera_advice;
-}
 
 /// Its side that accepts a connection sends a handshake of 36 bytes, behind their number in three bytes.
 [[nodiscard]] inline bool is_of_galera(std::span<const std::byte> first) {

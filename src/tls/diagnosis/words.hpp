@@ -1,5 +1,5 @@
 // What went wrong on a connection, in one sentence for a person: first bytes that are no TLS, a certificate
-// that was refused (cause.hpp), alerts from the peer (alerts.hpp), and OpenSSL's reasons.
+// that was refused (cause.hpp), alerts from the peer (alerts.cpp), and OpenSSL's reasons.
 #pragma once
 
 #include <cstddef>
@@ -7,6 +7,7 @@
 #include <string>
 
 #include "hauberk/result.hpp"
+#include "tls/context.hpp"
 
 namespace hauberk::tls {
 
@@ -22,6 +23,9 @@ struct first_bytes {
 [[nodiscard]] first_bytes recognise_tls(std::span<const std::byte> bytes);
 /// For a plain pipe: everything passes that is not clearly another protocol.
 [[nodiscard]] first_bytes recognise_plain(std::span<const std::byte> bytes);
+
+/// `alert`: RFC 8446 section 6.
+[[nodiscard]] std::string alert_words(int alert, const context::state& ours);
 
 struct failure {
   error why;

@@ -10,30 +10,7 @@ namespace hauberk::tls {
 namespace {
 
 using pkcs12_ptr = std::unique_ptr<PKCS12, freer<PKCS12_free>>;
-
-/// OpenSSL with its old ciphers, by which Windows and older programs lock such files (RC2, 3DES): in a
-/// context of its own, where only this reading meets them.
-class old_openssl {
- public:
-  old_openssl() : context_(OSSL_LIB_CTX_new()) {
-    if (context_ == nullptr) return;
-    usual_ = OSSL_PROVIDER_load(context_, "default");
-    old_ = OSSL_PROVIDER_load(context_, "legacy");
-  }
-  old_openssl(const old_openssl&) = delete;
-  old_openssl& operator=(const old_openssl&) = delete;
-  ~old_openssl() {
-    for (OSSL_PROVIDER* const one : {old_, usual_})
-      if (one != nullptr) OSSL_PROVIDER_unload(one);
-    OSSL_LIB_CTX_free(context_);
-  }
-  [[nodiscard]] bool is_there() const { return usual_ != nullptr && old_ != nullptr; }
-  [[nodiscard]] OSSL_LIB_CTX* get() const { return context_; }
-
- private:
-  OSSL_LIB_CTX* context_;
-  OSSL_PROVIDER *usual_ = nullptr, *old_ = nullptr;
-};
+using provider_ptr = std::unique_ptr<OSSL_PROVIDER, freer<OSSL_PROVIDER_unload>>;
 
 /// Nothing for what is no PKCS #12.
 pkcs12_ptr parse_pkcs12(std::string_view der, OSSL_LIB_CTX* by) {
@@ -90,24 +67,28 @@ bool is_pkcs12(std::string_view der) { return parse_pkcs12(der, nullptr) != null
 
 result<container> read_pkcs12(std::string_view der, const std::string& path,
                               const passphrase_source& passphrase) {
-  const old_openssl old;
-  const pkcs12_ptr store = parse_pkcs12(der, old.is_there() ? old.get() : nullptr);
+  // Windows and older programs lock such files with old ciphers (RC2, 3DES). These get a context of their
+  // own, where only this reading meets them.
+  const std::unique_ptr<OSSL_LIB_CTX, freer<OSSL_LIB_CTX_free>> old(OSSL_LIB_CTX_new());
+  const provider_ptr usual(old == nullptr ? nullptr : OSSL_PROVIDER_load(old.get(), "default"));
+  const provider_ptr legacy(old == nullptr ? nullptr : OSSL_PROVIDER_load(old.get(), "legacy"));
+  const pkcs12_ptr store = parse_pkcs12(der, usual != nullptr && legacy != nullptr ? old.get() : nullptr);
   container made;
   if (store == nullptr) return error(errc::bad_file, "is no PKCS #12 (.p12, .pfx): copy the file again");
   if (open_with(store.get(), "", made)) return made;
   const secret_text word = passphrase.ask ? passphrase.ask() : secret_text();
-  if (word.text.empty()) {
-    made.by = lock::no_passphrase;
-  } else if (!has_passphrase(store.get(), word.text)) {
-    made.by = lock::wrong_passphrase;
-  } else if (!open_with(store.get(), word.text.c_str(), made)) {
-    return error(
-        errc::bad_file,
-        "is PKCS #12 (.p12, .pfx) that this OpenSSL cannot open, by an old cipher most likely: convert "
-        "it where OpenSSL has its legacy provider: " +
-            conversion("openssl pkcs12 -legacy -nodes", path, ".pem", passphrase));
-  }
-  return made;
+  if (word.text.empty() || !has_passphrase(store.get(), word.text))
+    return error(errc::bad_file,
+                 std::string("is PKCS #12 (.p12, .pfx) and locked, and ") +
+                     (word.text.empty() ? "no passphrase is given" : "the passphrase is another one") +
+                     ": give it in socket.ssl_password_file, or convert the file: " +
+                     conversion("openssl pkcs12 -nodes", path, ".pem", {}));
+  if (open_with(store.get(), word.text.c_str(), made)) return made;
+  return error(
+      errc::bad_file,
+      "is PKCS #12 (.p12, .pfx) that this OpenSSL cannot open, by an old cipher most likely: convert "
+      "it where OpenSSL has its legacy provider: " +
+          conversion("openssl pkcs12 -legacy -nodes", path, ".pem", passphrase));
 }
 
 std::vector<x509_ptr> read_pkcs7(std::string_view der) {

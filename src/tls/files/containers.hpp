@@ -14,7 +14,6 @@ namespace hauberk::tls {
 struct container {
   std::vector<x509_ptr> certificates;  ///< that of the key first, if there is one
   key_ptr key;
-  lock by = lock::open;  ///< else nothing was read
 };
 
 [[nodiscard]] bool is_pkcs12(std::string_view der);

@@ -65,14 +65,6 @@ void take_pkcs7(std::vector<x509_ptr>&& all, found_certificates& into) {
   into.has_order = false;
 }
 
-error locked_store(lock by, const std::string& path) {
-  return {errc::bad_file,
-          std::string("is PKCS #12 (.p12, .pfx) and locked, and ") +
-              (by == lock::no_passphrase ? "no passphrase is given" : "the passphrase is another one") +
-              ": give it in socket.ssl_password_file, or convert the file: " +
-              conversion("openssl pkcs12 -nodes", path, ".pem", {})};
-}
-
 result<found_certificates> certificates_in_der(std::string_view file, const std::string& path,
                                                const passphrase_source& passphrase) {
   found_certificates made;
@@ -89,7 +81,6 @@ result<found_certificates> certificates_in_der(std::string_view file, const std:
   if (!made.all.empty() || !is_pkcs12(file)) return made;
   auto store = read_pkcs12(file, path, passphrase);
   if (!store) return store.error();
-  if (store->by != lock::open) return locked_store(store->by, path);
   take_pkcs7(std::move(store->certificates), made);
   return made;
 }
@@ -298,24 +289,20 @@ result<std::vector<crl_ptr>> lists_of(const std::string& file) {
 
 result<found_key> key_of(const std::string& file, const std::string& path,
                          const passphrase_source& passphrase) {
-  if (is_der(file)) {
-    if (!is_pkcs12(file)) {
-      const pem_block one = block_of(file);
-      if (!one.text.text.empty()) return open_key(one, path, passphrase);
-      return error(errc::bad_file, words_for_none(file, path, "a private key", "PRIVATE KEY"));
-    }
+  if (is_der(file) && is_pkcs12(file)) {
     auto store = read_pkcs12(file, path, passphrase);
     if (!store) return store.error();
-    if (store->by != lock::open) return locked_store(store->by, path);
     if (store->key == nullptr)
       return error(errc::bad_file, "is PKCS #12 (.p12, .pfx) without a private key: export it with its key");
     return found_key{std::move(store->key)};
   }
-  const auto all = read_blocks(file);
-  const auto first = std::ranges::find_if(all, [](const pem_block& one) {
-    return one.label.ends_with("PRIVATE KEY") && !one.label.starts_with("OPENSSH");
-  });
-  if (first != all.end()) return open_key(*first, path, passphrase);
+  if (is_der(file)) {
+    if (const pem_block one = block_of(file); !one.text.text.empty()) return open_key(one, path, passphrase);
+  } else {
+    for (const pem_block& one : read_blocks(file))
+      if (one.label.ends_with("PRIVATE KEY") && !one.label.starts_with("OPENSSH"))
+        return open_key(one, path, passphrase);
+  }
   return error(errc::bad_file, words_for_none(file, path, "a private key", "PRIVATE KEY"));
 }
 

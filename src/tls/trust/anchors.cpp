@@ -32,7 +32,13 @@ std::string key_identifier(const X509* anchor) {
 std::vector<base::anchor_id> ids_of(const std::vector<x509_ptr>& all) {
   std::vector<base::anchor_id> made;
   made.reserve(all.size());
-  for (const x509_ptr& one : all) made.push_back(anchor_id_of(one.get()));
+  for (const x509_ptr& one : all) {
+    const X509* const anchor = one.get();
+    const std::string identity = issuer_id(anchor);
+    made.push_back(
+        {fingerprint_of(anchor), base::hex(std::as_bytes(std::span(identity))),
+         short_name(X509_get_subject_name(anchor)) + " (key identifier " + key_identifier(anchor) + ")"});
+  }
   return made;
 }
 
@@ -75,13 +81,6 @@ int find_issuer(X509** found, X509_STORE_CTX* about, X509* of) noexcept {
 }
 
 }  // namespace
-
-base::anchor_id anchor_id_of(const X509* anchor) {
-  const std::string identity = issuer_id(anchor);
-  return {fingerprint_of(anchor),
-          hex(reinterpret_cast<const unsigned char*>(identity.data()), identity.size()),
-          short_name(X509_get_subject_name(anchor)) + " (key identifier " + key_identifier(anchor) + ")"};
-}
 
 // A renewed certificate stands for the one that the policy has, and what is on file for what was before.
 result<void> choose_anchors(const settings& from, material& read) {

@@ -2,7 +2,6 @@
 // certificate. Stays inside the room.
 #pragma once
 
-#include "base/anchor_id.hpp"
 #include "hauberk/result.hpp"
 #include "tls/openssl.hpp"
 #include "tls/settings.hpp"
@@ -10,8 +9,6 @@
 namespace hauberk::tls {
 
 struct material;
-
-[[nodiscard]] base::anchor_id anchor_id_of(const X509* anchor);
 
 /// Of all that is on file, which `read.anchors` has, leaves those that `from` wants. Errors: bad_certificate.
 [[nodiscard]] result<void> choose_anchors(const settings& from, material& read);

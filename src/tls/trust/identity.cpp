@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/format.hpp"
+#include "base/names.hpp"
 #include "base/options.hpp"
 #include "tls/context.hpp"
 
@@ -69,19 +70,6 @@ std::string names_text(const std::vector<std::string>& names) {
   return text.empty() ? "nobody" : text;
 }
 
-/// As people write them: "10.0.0.1", "fd00::1".
-bool is_address(std::string_view name) {
-  const bool is_v6 = name.find(':') != std::string_view::npos;
-  const auto dots = std::ranges::count(name, '.');
-  return name.find_first_not_of(is_v6 ? "0123456789abcdefABCDEF:." : "0123456789.") ==
-             std::string_view::npos &&
-         (is_v6 || dots == 3);
-}
-
-bool contains(const std::vector<std::string>& sorted, const std::string& one) {
-  return std::binary_search(sorted.begin(), sorted.end(), one);
-}
-
 }  // namespace
 
 std::string identity_rule::text(bool checks_names) const {
@@ -126,19 +114,21 @@ std::string name_advice(const certificate& owner, const std::string& name) {
   if (std::ranges::any_of(owner.names, is_wildcard))
     return "a wildcard names no member: set " + by_chain + ", or have a certificate made for '" + shown + "'";
   const std::string usual = "set node.name to one of these, or ";
-  if (is_address(name))
+  if (base::is_ip_address(name))
     return "IP addresses in a certificate do not count as names: " + usual + "set " + by_chain;
   return usual + "have a certificate made for '" + shown + "', or set " + by_chain;
 }
 
 std::string mismatch(const identity_rule& rule, bool checks_names, const certificate& peer,
                      const std::string& name, std::string_view who) {
-  if (!rule.pins.empty() && !contains(rule.pins, peer.fingerprint)) {
+  if (!rule.pins.empty() && !std::ranges::binary_search(rule.pins, peer.fingerprint)) {
     return "the certificate " + peer.subject + " of \"" + name + "\" has the SHA-256 fingerprint " +
            peer.fingerprint + ": expected one of the " + std::to_string(rule.pins.size()) +
            " in socket.ssl_identity=pin:…; add it there in the whole group if this node may join";
   }
-  const auto is_listed = [&](const std::string& owned) { return contains(rule.listed, folded(owned)); };
+  const auto is_listed = [&](const std::string& owned) {
+    return std::ranges::binary_search(rule.listed, folded(owned));
+  };
   if (!rule.listed.empty() && std::none_of(peer.names.begin(), peer.names.end(), is_listed)) {
     return "the certificate " + peer.subject + " of \"" + name + "\" names " + names_text(peer.names) +
            ": expected one of socket.ssl_identity=list: " + names_text(rule.listed) +

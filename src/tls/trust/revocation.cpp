@@ -90,17 +90,6 @@ result<void> check_coverage(const std::vector<list_in_force>& lists, const readi
   return {};
 }
 
-result<std::vector<crl_ptr>> parse(const std::string& file, const reading& about) {
-  auto found = lists_of(file);
-  if (!found) return about.wrong(errc::bad_file, found.error().text);
-  if (found->empty())
-    return about.wrong(errc::bad_file,
-                       words_for_none(file, about.from.crl_file, "a revocation list", "X509 CRL"));
-  if (found->size() > file_lists_max)
-    return about.wrong(errc::bad_file, "more than 256 lists: is it the right file?");
-  return found;
-}
-
 crl_ptr shared(X509_CRL* list) {
   HAUBERK_ASSERT(X509_CRL_up_ref(list) == 1, "a count does not overflow");
   return crl_ptr(list);
@@ -165,8 +154,12 @@ result<std::vector<signed_list>> read_revocations(const settings& from, const ma
   const reading about{from, read, 0, words};
   auto file = read_text("socket.ssl_crl", from.crl_file, words);
   if (!file) return file.error();
-  auto all = parse(*file, about);
-  if (!all) return all.error();
+  auto all = lists_of(*file);
+  if (!all) return about.wrong(errc::bad_file, all.error().text);
+  if (all->empty())
+    return about.wrong(errc::bad_file, words_for_none(*file, from.crl_file, "a revocation list", "X509 CRL"));
+  if (all->size() > file_lists_max)
+    return about.wrong(errc::bad_file, "more than 256 lists: is it the right file?");
   for (crl_ptr& list : *all) {
     auto signer = signer_of(list.get(), about);
     if (!signer) return signer.error();

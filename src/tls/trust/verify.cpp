@@ -142,6 +142,31 @@ int judge(int good, X509_STORE_CTX* about) noexcept {
   return found == nullptr ? 0 : judge_one(good, about, *found);  // never trust without a witness
 }
 
+// The list: two bytes of length, then each name behind a byte of length. One that does not add up has no tag:
+// OpenSSL refuses it a little later, in its own words.
+int read_tag(SSL* server, int*, void*) noexcept {
+  auto* found = static_cast<findings*>(SSL_get_app_data(server));
+  if (found == nullptr || !found->wants_tag) return SSL_CLIENT_HELLO_SUCCESS;
+  found->wants_tag = false;
+  constexpr std::string_view tag_prefix = "hauberk/";  // what else a ClientHello lists is nothing to us
+  const unsigned char* bytes = nullptr;
+  std::size_t size = 0;
+  if (SSL_client_hello_get0_ext(server, TLSEXT_TYPE_application_layer_protocol_negotiation, &bytes, &size) ==
+          1 &&
+      size >= 2) {
+    const std::string_view list(reinterpret_cast<const char*>(bytes) + 2, size - 2);
+    for (std::size_t at = 0; at < list.size();) {
+      const auto count = static_cast<std::size_t>(static_cast<unsigned char>(list[at]));
+      const std::string_view name = list.substr(at + 1, count);
+      at += 1 + count;
+      if (name.size() != count || !name.starts_with(tag_prefix)) continue;
+      found->tag = name;
+      break;
+    }
+  }
+  return SSL_CLIENT_HELLO_RETRY;
+}
+
 verdict judge_again(const context::state& ours, X509* leaf, STACK_OF(X509) * chain, bool of_server) {
   SSL_CTX* const ctx = (of_server ? ours.client : ours.server).get();
   const std::unique_ptr<X509_STORE_CTX, freer<X509_STORE_CTX_free>> check(X509_STORE_CTX_new());

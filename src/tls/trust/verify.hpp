@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "tls/check.hpp"
-#include "tls/connection/hello_tag.hpp"
 #include "tls/context.hpp"
 #include "tls/openssl.hpp"
 #include "tls/trust/identity.hpp"
@@ -45,8 +44,10 @@ struct context::state : context_basis {
 struct findings {
   const context::state* ours = nullptr;
   int code = X509_V_OK;
-  std::string words;  ///< whose certificate, which check, expected and got
-  hello_tag tag;
+  std::string words;       ///< whose certificate, which check, expected and got
+  bool wants_tag = false;  ///< the handshake is to stop once that is read
+  std::string
+      tag;  ///< says which of a server's contexts is meant: an ALPN name (RFC 7301) that is never answered
 };
 
 /// Which check OpenSSL's verdict on a certificate is about.
@@ -61,6 +62,8 @@ struct findings {
 
 /// OpenSSL's verify callback; wants the `findings` as app data of the SSL object.
 int judge(int good, X509_STORE_CTX* about) noexcept;
+/// Its callback for a ClientHello, which wants the same.
+int read_tag(SSL* server, int* alert, void*) noexcept;
 
 /// Judges a chain anew that was accepted before, `leaf` first, as a server's or a client's.
 [[nodiscard]] verdict judge_again(const context::state& ours, X509* leaf, STACK_OF(X509) * chain,

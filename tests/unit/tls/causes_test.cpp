@@ -7,7 +7,7 @@
 
 #include "inspection/examine.hpp"
 #include "support/certificates.hpp"
-#include "tls/diagnosis/alerts.hpp"
+#include "tls/diagnosis/words.hpp"
 #include "tls/trust/verify.hpp"
 #include "unit/tls/authority.hpp"
 #include "unit/tls/bare.hpp"
