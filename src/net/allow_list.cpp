@@ -20,10 +20,8 @@ std::optional<parsed> address_of(std::string_view text) {
   boost::system::error_code problem;
   const ip::address read = ip::make_address(text, problem);
   if (problem) return std::nullopt;
-  parsed made;
-  made.bits_max = read.is_v4() ? 32 : 128;
-  made.bytes = (read.is_v4() ? ip::make_address_v6(ip::v4_mapped, read.to_v4()) : read.to_v6()).to_bytes();
-  return made;
+  if (read.is_v6()) return parsed{read.to_v6().to_bytes(), 128};
+  return parsed{ip::make_address_v6(ip::v4_mapped, read.to_v4()).to_bytes(), 32};
 }
 
 }  // namespace

@@ -227,13 +227,14 @@ void connection::discard() {
   wait_readable();
 }
 
-void connection::wait_writable() {
+void connection::write_later(bool is_socket_full) {
   is_writing_ = true;
-  socket_.async_wait(socket::wait_write,
-                     [self = shared_from_this()](const boost::system::error_code& problem) {
-                       self->is_writing_ = false;
-                       if (!problem && !self->is_finished_) self->advance();
-                     });
+  auto go_on = [self = shared_from_this()](const boost::system::error_code& problem = {}) {
+    self->is_writing_ = false;
+    if (!problem) self->advance();
+  };
+  if (is_socket_full) return socket_.async_wait(socket::wait_write, std::move(go_on));
+  asio::post(socket_.get_executor(), std::move(go_on));
 }
 
 void connection::write() {
@@ -242,18 +243,11 @@ void connection::write() {
   for (int turn = 0; !is_writing_; ++turn) {
     const auto bytes = link_.output();
     if (bytes.empty()) return;
-    if (turn == turns_max) {  // let what was read meanwhile have its turn
-      is_writing_ = true;
-      asio::post(socket_.get_executor(), [self = shared_from_this()] {
-        self->is_writing_ = false;
-        if (!self->is_finished_) self->advance();
-      });
-      return;
-    }
+    if (turn == turns_max) return write_later(false);  // let what was read meanwhile have its turn
     if (!encrypting && is_long(bytes.size())) encrypting.emplace(hub_.threads);
     boost::system::error_code problem;
     const std::size_t count = socket_.write_some(asio::buffer(bytes.data(), bytes.size()), problem);
-    if (would_block(problem)) return wait_writable();
+    if (would_block(problem)) return write_later(true);
     if (problem) {  // the peer may have said why before it closed: that is still there to be read
       boost::system::error_code end;
       if (!is_over_) end = read(std::numeric_limits<int>::max());

@@ -48,7 +48,7 @@ class connection : public std::enable_shared_from_this<connection> {
   void ended(const boost::system::error_code& why);
   void look_at_path();
   void discard();
-  void wait_writable();
+  void write_later(bool is_socket_full);
   void write();
   void advance(follow_up how = follow_up::later);
   void look_up(const std::vector<std::string>& hosts);

@@ -14,7 +14,7 @@
 #include <mutex>
 
 #include "base/time.hpp"
-#include "net/door_rules.hpp"
+#include "net/transport.hpp"
 
 namespace hauberk::net {
 

@@ -141,14 +141,15 @@ bool listener::admit(int fd, parent_only& mark, const tcp::endpoint& remote) {
     mark.end();
     ::close(fd);
     const std::string who = "net: refused a connection from " + text_of(remote) + ": ";
-    if (answer == door::verdict::not_allowed)
-      turn_away(remote, who + "its address is not in gmcast.allowed");
-    else if (answer == door::verdict::crowded)
-      say_rarely(crowd_, who + "too many connections whose handshake is not over (handshake.pending_max)",
-                 remote, tls::check::crowded);
-    else
-      say_rarely(crowd_, who + "too many failed handshakes lately (handshake.pending_max)", remote,
-                 tls::check::crowded);
+    if (answer != door::verdict::not_allowed) {
+      const char* const why = answer == door::verdict::crowded
+                                  ? "too many connections whose handshake is not over"
+                                  : "too many failed handshakes lately";
+      say_rarely(crowd_, who + why + " (handshake.pending_max)", remote, tls::check::crowded);
+    } else if (const auto times = uninvited_.see(transport::now(), host_of(remote))) {
+      say_rarely(strangers_, who + "its address is not in gmcast.allowed" + *times, remote,
+                 tls::check::not_allowed);
+    }
     return false;
   }
   socket accepted(asio::make_strand(context_));
@@ -166,12 +167,6 @@ bool listener::admit(int fd, parent_only& mark, const tcp::endpoint& remote) {
   hub_.add(id, made);
   made->start();
   return true;
-}
-
-// Again and again, most often: who is not allowed does not know.
-void listener::turn_away(const tcp::endpoint& remote, const std::string& line) {
-  if (const auto times = uninvited_.see(transport::now(), host_of(remote)))
-    say_rarely(strangers_, line + *times, remote, tls::check::not_allowed);
 }
 
 // A flood must not become a flood of words.

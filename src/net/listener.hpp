@@ -44,10 +44,8 @@ class listener : public std::enable_shared_from_this<listener> {
   timer timer_;
   tcp::endpoint at_;
   bool is_stopped_ = false;
-  void turn_away(const tcp::endpoint& remote, const std::string& line);
-
   topic trouble_, strangers_, crowd_;
-  base::hourly uninvited_;
+  base::hourly uninvited_;  ///< who is not allowed does not know, and comes again and again
 };
 
 /// The endpoints that "host:port" means for listening; a name may mean several.

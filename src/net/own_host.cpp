@@ -42,11 +42,6 @@ std::vector<asio::ip::address> addresses_of_machine() {
   return found;
 }
 
-asio::ip::address first_of_machine() {
-  const auto all = addresses_of_machine();
-  return all.empty() ? asio::ip::address_v4::loopback() : all.front();
-}
-
 }  // namespace
 
 bool needs_ipv6(const std::vector<std::string>& addresses) {
@@ -81,7 +76,9 @@ std::string own_host(const std::vector<std::string>& peers, std::uint16_t port) 
     if (here == there && parts->port == port) return here.to_string();
     if (towards.is_unspecified()) towards = here;
   }
-  return (towards.is_unspecified() ? first_of_machine() : towards).to_string();
+  if (!towards.is_unspecified()) return towards.to_string();
+  const auto all = addresses_of_machine();
+  return all.empty() ? "127.0.0.1" : all.front().to_string();
 }
 
 }  // namespace hauberk::net

@@ -15,12 +15,6 @@ void pool::start(const thread_source& from, boost::asio::io_context& context, un
   for (unsigned i = 0; i < count; ++i) threads_.emplace_back(from, "hauberk-io", [this] { run(); });
 }
 
-// The host may begin any of its threads first, or one alone.
-void pool::run() {
-  if (has_first_.exchange(true)) return help();
-  context_->run();
-}
-
 void pool::join() {
   {
     const std::lock_guard hold(mutex_);
@@ -46,7 +40,12 @@ void pool::end() {
 
 bool pool::needs_help() const { return long_works_.load() > 0 || transport::now() < helped_until_.load(); }
 
-void pool::help() {
+// The host may begin any of its threads first, or one alone. The others help.
+void pool::run() {
+  if (!has_first_.exchange(true)) {
+    context_->run();
+    return;
+  }
   std::unique_lock hold(mutex_);
   while (!is_over_) {
     resting_.fetch_add(1);

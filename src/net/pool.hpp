@@ -40,7 +40,6 @@ class pool {
   void begin();
   void end();
   void run();
-  void help();
   [[nodiscard]] bool needs_help() const;
 
   boost::asio::io_context* context_ = nullptr;

@@ -42,8 +42,6 @@ struct transport::inside {
   result<std::shared_ptr<listener>> bind(const tcp::endpoint& at, const std::string& written);
   /// One more than links may work side by side: for handshakes.
   [[nodiscard]] unsigned threads() const { return std::max(1U, shared.how.io_threads) + 1; }
-  void set_alarm(base::time_point when, std::function<void()> task);
-  void stop();
 };
 
 result<std::shared_ptr<listener>> transport::inside::bind(const tcp::endpoint& at,
@@ -73,36 +71,26 @@ result<void> transport::inside::listen(const std::string& written) {
   return {};
 }
 
-void transport::inside::set_alarm(base::time_point when, std::function<void()> task) {
-  const std::uint64_t number = ++alarm_number;
-  alarm.cancel();
-  if (when == base::never) return;
-  set(alarm, when);
-  alarm.async_wait([this, number, task = std::move(task)](const boost::system::error_code& problem) {
-    if (!problem && number == alarm_number && !shared.is_stopping()) task();
-  });
-}
-
-void transport::inside::stop() {
-  shared.stop();
-  for (const auto& each : listeners) each->stop();
-  for (const auto& each : shared.everyone()) {
-    each->close(hauberk::error(errc::closed, "this node is shutting down"));
-  }
-  if (shared.threads.is_started()) (void)shared.wait_until_empty(stop_max);
-  context.stop();
-  shared.threads.join();
-  shared.names.stop();
-  shared.clear();
-}
-
 transport::transport(settings how, std::function<link::settings()> make_link_settings, handler& owner,
                      base::logger words)
     : inside_(
           std::make_shared<inside>(std::move(how), std::move(make_link_settings), owner, std::move(words))) {}
 
-transport::~transport() { inside_->stop(); }
-void transport::stop() { inside_->stop(); }
+transport::~transport() { stop(); }
+
+void transport::stop() {
+  hub& shared = inside_->shared;
+  shared.stop();
+  stop_listening();
+  for (const auto& each : shared.everyone()) {
+    each->close(hauberk::error(errc::closed, "this node is shutting down"));
+  }
+  if (shared.threads.is_started()) (void)shared.wait_until_empty(stop_max);
+  inside_->context.stop();
+  shared.threads.join();
+  shared.names.stop();
+  shared.clear();
+}
 
 result<void> transport::start() {
   for (const std::string& each : inside_->shared.how.listen) {
@@ -201,7 +189,13 @@ void transport::post_long(std::function<void()> task) {
 
 void transport::set_alarm(base::time_point when, std::function<void()> task) {
   asio::dispatch(inside_->engine, [inside = inside_.get(), when, task = std::move(task)]() mutable {
-    inside->set_alarm(when, std::move(task));
+    const std::uint64_t number = ++inside->alarm_number;
+    inside->alarm.cancel();
+    if (when == base::never) return;
+    set(inside->alarm, when);
+    inside->alarm.async_wait([inside, number, due = std::move(task)](const auto& problem) {
+      if (!problem && number == inside->alarm_number && !inside->shared.is_stopping()) due();
+    });
   });
 }
 

@@ -5,7 +5,6 @@
 // parallel on `io_threads`. `send`, `close` and `dial` may be called from any thread and never block.
 #pragma once
 
-#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <memory>
@@ -14,11 +13,22 @@
 
 #include "base/log.hpp"
 #include "link/link.hpp"
-#include "net/door_rules.hpp"
+#include "net/allow_list.hpp"
 #include "net/path.hpp"
 #include "net/threads.hpp"
 
 namespace hauberk::net {
+
+/// What strangers may cost.
+struct door_rules {
+  unsigned pending_max = 64, pending_per_address_max = 8;  ///< inbound links not yet up
+  std::shared_ptr<const allow_list> allowed;               ///< null = everybody
+};
+
+/// Connections that were closed before a word was said.
+struct turned_away {
+  std::uint64_t not_allowed = 0, crowded = 0;  ///< `crowded` is also who came too often
+};
 
 struct settings {
   std::vector<std::string> listen;  ///< host:port; "[::]:4567" listens on both IPv4 and IPv6 where it can
