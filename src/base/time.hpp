@@ -3,7 +3,6 @@
 #pragma once
 
 #include <chrono>
-#include <limits>
 
 namespace hauberk::base {
 

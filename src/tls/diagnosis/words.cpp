@@ -20,15 +20,21 @@ constexpr std::size_t shown_bytes_max = 8;
 constexpr unsigned char record_alert = 0x15, record_handshake = 0x16, record_version_major = 0x03;
 constexpr unsigned char hauberk_frame = 0x0a;  // the first tag of a stream: proto/README.md
 
-constexpr std::array<std::string_view, 12> greetings{"GET ",     "POST ",      "HEAD ",   "PUT ",
-                                                     "OPTIONS ", "CONNECT ",   "DELETE ", "PATCH ",
-                                                     "TRACE ",   "PRI * HTTP", "HTTP/",   "SSH-"};
-
-const char* meaning_of(std::string_view greeting) {
-  if (greeting == "SSH-") return "SSH";
-  if (greeting == "HTTP/") return "an HTTP answer";
-  return greeting == "PRI * HTTP" ? "an HTTP/2 request" : "an HTTP request";
-}
+struct token {
+  std::string_view starts, means;
+};
+constexpr std::array<token, 12> tokens{{{"GET ", "an HTTP request"},
+                                        {"POST ", "an HTTP request"},
+                                        {"HEAD ", "an HTTP request"},
+                                        {"PUT ", "an HTTP request"},
+                                        {"OPTIONS ", "an HTTP request"},
+                                        {"CONNECT ", "an HTTP request"},
+                                        {"DELETE ", "an HTTP request"},
+                                        {"PATCH ", "an HTTP request"},
+                                        {"TRACE ", "an HTTP request"},
+                                        {"PRI * HTTP", "an HTTP/2 request"},
+                                        {"HTTP/", "an HTTP answer"},
+                                        {"SSH-", "SSH"}}};
 
 unsigned char at(std::span<const std::byte> bytes, std::size_t i) {
   return static_cast<unsigned char>(bytes[i]);
@@ -38,8 +44,8 @@ unsigned char at(std::span<const std::byte> bytes, std::size_t i) {
 std::optional<first_bytes> recognise_text(std::span<const std::byte> bytes) {
   const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
   bool possible = false;
-  for (const std::string_view starts : greetings) {
-    if (text.starts_with(starts)) return first_bytes{guess::foreign, meaning_of(starts)};
+  for (const auto& [starts, means] : tokens) {
+    if (text.starts_with(starts)) return first_bytes{guess::foreign, std::string(means)};
     possible = possible || starts.starts_with(text);
   }
   if (possible) return first_bytes{};
