@@ -20,7 +20,7 @@ result<void> kept_state::open() {
     if (!past) return past.error();
     saved_ = std::move(past.value());
     if (settings_.recovered || settings_.needs_copy || settings_.takes_copies) saved_.keeps_position = true;
-    // The provider then refuses only if it has committed something since the split (`half_watch`).
+    // The provider then refuses only if it has committed since the split (`views::watch_for_split`).
     if (settings_.ignores_split_brain) saved_.known.rivals.clear();
     if (settings_.copied_in && saved_.known.note_copy(settings_.copied_in->get())) {
       forget_departure();
