@@ -4,5 +4,5 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 tests/mariadb/install.sh etcd-server nghttp2-client
-cmake/build.sh release -- group_bench interface_bench
+[[ " $*" == *" --program"* ]] || cmake/build.sh release -- group_bench interface_bench
 exec python3 -B bench/durable/main.py "$@"

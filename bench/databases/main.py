@@ -28,6 +28,8 @@ def options():
                         help="five loads, at one server and at each, in place of --tests and --threads; implies --setup")
     parser.add_argument("--sync-us", type=int, default=0, help="each sync of the servers takes so much longer")
     parser.add_argument("--binlog", action="store_true", help="all servers have a binary log with sync_binlog=1")
+    parser.add_argument("--unchanged", action="store_true",
+                        help="our servers also sync each commit, as after a change of only the provider line")
     parser.add_argument("--threads", default="1,4,16")
     parser.add_argument("--rounds", type=int, default=15)
     parser.add_argument("--seconds", type=int, default=1, help="of a round: short, since a machine's speed changes")
@@ -42,6 +44,7 @@ def options():
     if given.summary and (given.copy or given.catch_up): parser.error("--summary cannot be combined with --copy or --catch-up")
     if given.copy and (given.sync_us or given.binlog): parser.error("--copy cannot be combined with --sync-us or --binlog")
     if given.summary: given.setup, given.no_alone, given.tests = given.setup or "default", True, ",".join(SUMMARY)
+    given.durable = given.durable or given.unchanged
     given.strict = given.setup == "strict" if given.setup else given.durable
     given.durable = given.durable or bool(given.setup)
     return given
@@ -104,7 +107,7 @@ def start(provider, given, name):
     config = ["innodb_buffer_pool_size=128M"]
     if is_alone: config += ["wsrep_on=OFF", "wsrep_provider=none"]
     config += ["innodb_snapshot_isolation=ON"] * given.strict
-    config += [f"innodb_flush_log_at_trx_commit={2 if is_durable else 1}"] * given.durable
+    config += [f"innodb_flush_log_at_trx_commit={2 if is_durable and not given.unchanged else 1}"] * given.durable
     config += ["log_bin=binlog", "log_slave_updates=ON", "sync_binlog=1"] * given.binlog
     config, options, has_sites = "\n".join(config), "pc.durable=" + ("yes" if is_durable else "no"), given.layout and not is_alone
     if name == "galera": options = given.galera_options
