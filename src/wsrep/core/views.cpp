@@ -67,7 +67,7 @@ bool views::take_note(const ordered& one, const wire::Message& said, position_t 
                   cast.is_of_client(),
                   cast.is_final(),
                   cast.has_no_effect()},
-                 applied, cast.by_code());
+                 applied);
   }
   if (!one.is_mine || stay_.returned == 0 || said.returned() != stay_.returned) return false;
   stay_.returned = 0;

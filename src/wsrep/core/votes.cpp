@@ -238,15 +238,13 @@ void votes::hear_answer(std::string_view voter, position_t seen) {
     if (!one.ballots.empty()) decide(at, one);
 }
 
-void votes::count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
-                  bool is_by_code) {
+void votes::count(std::string_view voter, position_t at, const ballot& cast, position_t applied) {
   // Had it failed here without a decision, these data would be in doubt, and this server had taken a copy.
   if (at <= started_at_ && cast.is_final && !common_.life().is_inconsistent()) fail_alone(at, 0);
   if (at <= started_at_) return;
   poll& one = polls_[at];
   one.is_final = one.is_final || cast.is_final;
   is_quiet_ = false;
-  one.is_by_code = one.is_by_code && is_by_code;
   if (one.ballots.empty() && !own_.contains(at)) owed_.emplace(at, ballot());
   const bool is_news = one.ballots.emplace(voter, cast).second;
   if (const auto since = voters_.find(voter); is_news && (since == voters_.end() || since->second < at)) {
@@ -275,7 +273,7 @@ void votes::decide(position_t at, poll& one) {
     const auto cast = one.ballots.find(name);
     if (cast == one.ballots.end()) continue;
     if (cast->second.has_failed())
-      failures.push_back(one.is_by_code ? cast->second : ballot{ballot::unnamed});
+      failures.push_back(cast->second);
     else
       ++succeeded;
   }

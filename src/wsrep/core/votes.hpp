@@ -68,10 +68,8 @@ class votes {
   void start(const recovered_position& here);
   /// `is_own`: this server is in it.
   void begin(const view& now, bool is_own);
-  /// `applied`: everything up to here was applied at this server, but for what it has told of. `is_by_code`:
-  /// that voter counts different errors apart, as this version does.
-  void count(std::string_view voter, position_t at, const ballot& cast, position_t applied,
-             bool is_by_code = true);
+  /// `applied`: everything up to here was applied at this server, but for what it has told of.
+  void count(std::string_view voter, position_t at, const ballot& cast, position_t applied);
   /// That member answers a view, and has committed everything up to `seen`.
   void hear_answer(std::string_view voter, position_t seen);
   /// A transaction comes from a server that had committed everything up to `seen`.
@@ -95,7 +93,6 @@ class votes {
     bool lacks_a_voter = false;  // one had gone when it ended
     bool spares_it = false;      // nobody can rely on a success there, so the others may go on
     bool is_final_owed = true, is_final = false;  // see `ballot::is_final`
-    bool is_by_code = true;                       // at all that have voted
     std::vector<ballot> majority;                 // more than half of the voters, if they have failed alike
     std::optional<ballot> in_vain;                // of a server that is known to go on with this failure
 

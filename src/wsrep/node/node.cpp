@@ -82,7 +82,7 @@ void node::carry_out(const effect::send_ballot& what) {
   cast.set_position(what.at);
   cast.set_code(what.own.code);
   cast.mutable_others()->Add(what.own.others.begin(), what.own.others.end());
-  cast.set_by_code(true);
+  cast.set_by_code(true);  // release 0.3 reads it
   cast.set_accepts_any_error(what.own.accepts_any_error);
   cast.set_is_of_client(what.own.is_of_client);
   cast.set_is_final(what.own.is_final);

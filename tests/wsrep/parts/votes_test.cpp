@@ -274,14 +274,12 @@ TEST_F(Votes, WhoCatchesUpMayRepeatTheErrorOfTheOnlyVoter) {
 
 TEST_F(Votes, ServersWithDifferentErrorsOutvoteNobodyTogether) {
   one.begin(three(), true);
-  for (const position_t at : {5U, 6U, 7U}) {
+  for (const position_t at : {5U, 6U}) {
     one.count("a", at, {1049}, 4);
     one.count("b", at, {1050}, 4);
   }
   one.count("c", 6, {1051}, 4);
   EXPECT_EQ(ask(6, {1049}), votes::tally::failed) << "nothing has changed anywhere";
-  one.count("c", 7, {0}, 4, false);
-  EXPECT_EQ(ask(7, {1049}), votes::tally::failed) << "an older version has counted so, and has left";
   EXPECT_FALSE(shared.life().has_failed());
   one.count("c", 5, {0}, 4);
   EXPECT_EQ(ask(5, {1049}), votes::tally::succeeded);
