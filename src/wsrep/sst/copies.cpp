@@ -178,8 +178,7 @@ std::optional<std::string> copies::set_own_data_aside(const recovered_position& 
                                      time_of_day());
   if (!kept)
     return "this server has tables of its own, and was never in this cluster. An SST would erase them, and "
-           "they "
-           "cannot be set aside: " +
+           "they cannot be set aside: " +
            kept.error().text +
            ". So it does not join. To save them, start it with --wsrep-on=OFF. Then drop its databases, and "
            "start it again";

@@ -70,9 +70,8 @@ bool stops_at_lost_stream(node& at, const remote_set& set) {
   at.lose(set.at);
   at.fail(
       "this server could not load an open streamed transaction at its start, and would commit it without "
-      "some "
-      "rows. The errors before \"SR trx recovery\" say why. Remove that cause, and start it again. Or remove "
-      "grastate.dat, and it takes an SST");
+      "some rows. The errors before \"SR trx recovery\" say why. Remove that cause, and start it again. Or "
+      "remove grastate.dat, and it takes an SST");
   return true;
 }
 
