@@ -10,6 +10,7 @@
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/member_name.hpp"
+#include "wsrep/os/files.hpp"
 #include "wsrep/server/shutdown.hpp"
 #include "wsrep/stream/stream_reader.hpp"
 

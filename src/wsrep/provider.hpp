@@ -15,7 +15,6 @@
 #include "wsrep/node/node.hpp"
 #include "wsrep/options/live_options.hpp"
 #include "wsrep/options/settings.hpp"
-#include "wsrep/os/files.hpp"
 #include "wsrep/os/threads.hpp"
 #include "wsrep/server/own_recovery.hpp"
 #include "wsrep/sst/copies.hpp"
@@ -83,7 +82,7 @@ class provider {
 
   const certify_sizes sizes_;
   galera_cache cache_;  // before all that reads the folder: see `settle_change_over`
-  os::mapped_file page_;
+  std::shared_ptr<void> page_;
   const std::optional<recovered_position> given_;  // `wsrep_start_position`
   own_recovery found_;
   node node_;

@@ -6,6 +6,7 @@
 
 #include "wsrep/folder/change_over.hpp"
 #include "wsrep/folder/folder_facts.hpp"
+#include "wsrep/os/files.hpp"
 #include "wsrep/server/binlog_events.hpp"
 
 namespace hauberk::wsrep {
@@ -70,14 +71,14 @@ provider::provider(const abi::start& from, const certify_sizes& sizes)
       node_(from),
       options_(node_.host.options) {
   const std::string path = node_.host.folder + "/hauberk.judged.gvwstate.dat";
-  void* const page = page_.open(path, judged_page::bytes);
-  if (page == nullptr) {
+  page_ = os::map_file(path, judged_page::bytes);
+  if (!page_) {
     const bool is_btrfs = errno == ENOTSUP;  // nothing that an operator could mend
     const std::string cause = is_btrfs ? " is not used on Btrfs" : " cannot be written: " + os::last_cause();
     node_.host.log(is_btrfs ? log_level::info : log_level::warning,
                    path + cause + ". After a crash of all servers some may need a full copy");
   }
-  node_.out.refusals.keep_in(page);
+  node_.out.refusals.keep_in(page_.get());
   state.hide_former_data();
 }
 

@@ -1,5 +1,5 @@
 // What this server has judged last, where the end of its process cannot take it: one page of a file that is
-// mapped into memory (`os::mapped_file`), so that no transaction costs a system call. Whatever moment of it the
+// mapped into memory (`os::map_file`), so that no transaction costs a system call. Whatever moment of it the
 // disk has, it says what is true, or nothing.
 #pragma once
 

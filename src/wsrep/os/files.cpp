@@ -178,12 +178,9 @@ bool is_full(const std::string& folder, std::uint64_t bytes) {
   return fs::space(folder, unknown).available < bytes;
 }
 
-mapped_file::~mapped_file() {
-  if (memory_ != nullptr) ::munmap(memory_, bytes_);
-}
-
 // With all of its room taken at once: a full disk is no signal later.
-void* mapped_file::open(const std::string& path, std::size_t bytes) {
+std::shared_ptr<void> map_file(const std::string& path, std::size_t bytes) {
+  std::shared_ptr<void> memory;
   with_file(path, O_RDWR | O_CREAT, [&](int file) {
     // There each write takes new room, which may be lacking then.
     struct statfs volume {};
@@ -192,11 +189,10 @@ void* mapped_file::open(const std::string& path, std::size_t bytes) {
     if (errno != 0) return false;
     void* const at = ::mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
     if (at == MAP_FAILED) return false;
-    memory_ = at;
-    bytes_ = bytes;
+    memory.reset(at, [bytes](void* mapped) { ::munmap(mapped, bytes); });
     return true;
   });
-  return memory_;
+  return memory;
 }
 
 }  // namespace hauberk::wsrep::os

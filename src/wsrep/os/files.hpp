@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -60,20 +61,8 @@ void remove_empty_folder(const std::string& path);
 /// The volume of that folder has less room than that.
 [[nodiscard]] bool is_full(const std::string& folder, std::uint64_t bytes);
 
-/// A small file in memory: what is written there outlives the process, without a system call.
-class mapped_file {
- public:
-  mapped_file() = default;
-  mapped_file(const mapped_file&) = delete;
-  mapped_file& operator=(const mapped_file&) = delete;
-  ~mapped_file();
-
-  /// Its first `bytes`; it is made if need be. Null where the disk refuses.
-  [[nodiscard]] void* open(const std::string& path, std::size_t bytes);
-
- private:
-  void* memory_ = nullptr;
-  std::size_t bytes_ = 0;
-};
+/// The first `bytes` of a small file, which is made if need be. What is written there outlives the process,
+/// without a system call. Null where the disk refuses.
+[[nodiscard]] std::shared_ptr<void> map_file(const std::string& path, std::size_t bytes);
 
 }  // namespace hauberk::wsrep::os

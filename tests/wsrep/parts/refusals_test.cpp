@@ -3,6 +3,7 @@
 
 #include <deque>
 #include <fstream>
+#include <memory>
 #include <sstream>
 #include <string>
 
@@ -31,7 +32,7 @@ class JudgedPage : public testing::Test {
  protected:
   std::string file() const { return folder_ / "page"; }
   void* map(const std::string& path) {
-    void* const memory = mapped_.emplace_back().open(path, judged_page::bytes);
+    void* const memory = mapped_.emplace_back(os::map_file(path, judged_page::bytes)).get();
     EXPECT_NE(memory, nullptr);
     return memory;
   }
@@ -56,7 +57,7 @@ class JudgedPage : public testing::Test {
   }
 
   test::temp_dir folder_;
-  std::deque<os::mapped_file> mapped_;
+  std::deque<std::shared_ptr<void>> mapped_;
   judged_page copy_;
   bool is_copy_open_ = false;
 };
@@ -227,7 +228,7 @@ TEST_F(JudgedPage, of_something_else_says_nothing) {
 
 TEST_F(JudgedPage, is_not_needed) {
   refusals_to_tell one;
-  EXPECT_EQ(os::mapped_file().open(folder_ / "nowhere/page", judged_page::bytes), nullptr);
+  EXPECT_EQ(os::map_file(folder_ / "nowhere/page", judged_page::bytes), nullptr);
   one.start({history, 10});
   one.note(11, true);
   EXPECT_EQ(one.is_refused(11), true);
