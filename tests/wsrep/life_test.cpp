@@ -352,6 +352,26 @@ TEST_F(ProviderLife, freed_with_an_applier_at_work) {
   later.join();
 }
 
+// An applier would wait for that statement, and a provider with an applier is never destroyed.
+TEST_F(ProviderLife, freed_with_ddl_still_open) {
+  start(2);
+  at(1).disconnect();
+  ASSERT_EQ(at(1).connect(address(), false), abi::ok);
+  at(1).start_appliers(1);
+  ASSERT_TRUE(at(1).wait_synced());
+  at(1).appliers_to_end = 1;
+  ASSERT_GE(add_surely(at(0), 1, 1), 0);
+  at(1).join_appliers();
+  abi::provider& second = at(1).provider;
+  const abi::buffer statement{"add 100", 7};
+  abi::meta about{};
+  ASSERT_EQ(second.to_execute_start(&second, 1, nullptr, 0, &statement, 1, abi::begins | abi::ends, &about),
+            abi::ok);
+  at(1).unload();
+  EXPECT_TRUE(at(0).wait_view(abi::primary, 1));
+  EXPECT_TRUE(at(0).wait_row(1, 101));
+}
+
 TEST_F(ProviderLife, freed_before_anything_was_applied) {
   start(2);
   at(1).stop();
