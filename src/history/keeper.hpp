@@ -40,8 +40,6 @@ class keeper {
   /// All of it is on the disk after `sync`.
   [[nodiscard]] replica::file_state state() const;
 
-  [[nodiscard]] bool lacks_note(position_t stored) const { return label_.lacks_note(stored); }
-
   /// Carries out that request, and syncs. `fresh`: the id, if it takes a new one.
   result<void> relabel(const replica::label_file& what, const uuid& fresh);
   /// Drops the id and all entries.

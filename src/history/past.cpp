@@ -70,7 +70,6 @@ result<std::optional<past>> past_reader::next() {
     if (auto taken = order != nullptr ? begin(std::move(*order)) : add(*payloads); !taken)
       return taken.error();
   }
-  newest_bytes_ = seen_bytes_ - std::exchange(given_bytes_, seen_bytes_);
   std::optional<past> made = std::exchange(begun_, std::nullopt);
   return made;
 }

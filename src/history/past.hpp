@@ -35,10 +35,8 @@ class past_reader {
   void filled(std::size_t bytes) { frames_.filled(bytes); }
   /// The next whole record, if there is one: nothing = more bytes are needed. An error is final.
   [[nodiscard]] result<std::optional<past>> next();
-  /// Bytes of all records that `next` has given.
-  [[nodiscard]] std::uint64_t given_bytes() const { return given_bytes_; }
-  /// Of these, those of the last one.
-  [[nodiscard]] std::uint64_t newest_bytes() const { return newest_bytes_; }
+  /// Bytes of all frames that `next` has read. It reads none behind the record that it gives.
+  [[nodiscard]] std::uint64_t seen_bytes() const { return seen_bytes_; }
 
  private:
   [[nodiscard]] result<void> begin(replica::order what);
@@ -52,7 +50,7 @@ class past_reader {
   std::size_t messages_ = 0;  ///< of `begun_`
   std::uint64_t bytes_ = 0;   ///< of its payloads
   replica::pool large_;       ///< the one that comes in pieces
-  std::uint64_t seen_bytes_ = 0, given_bytes_ = 0, newest_bytes_ = 0;
+  std::uint64_t seen_bytes_ = 0;
 };
 
 }  // namespace hauberk::history

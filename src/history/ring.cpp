@@ -124,12 +124,15 @@ result<void> ring::cut(position_t upto) {
   if (!*crossed) return damaged_ring();
   const past& record = **crossed;
   const segment* begun = &segments_[index_of(from.begun_in_)];
-  end_at(behind({begun->number, begun->begins_at}, from.read_.given_bytes() - from.read_.newest_bytes()));
+  end_at(behind({begun->number, begun->begins_at}, from.earlier_bytes_));
   last_ = record.first() - 1;
   last_message_ = 0;
   epoch_ = record.what.previous_epoch;
   history_ = from.history_;
-  if (auto ended = end_records(); !ended) return ended;
+  // What stood there before is no record any more.
+  const std::uint64_t zeros = std::min<std::uint64_t>(16, segment_bytes_ - used_);
+  if (auto done = write_zeros(disk_, segments_.back().slot * segment_bytes_ + used_, zeros); !done)
+    return done;
   return record.first() > upto ? result<void>() : append(record.until(upto));
 }
 
@@ -157,12 +160,6 @@ void ring::end_at(const place& end) {
 }
 
 void ring::void_header(std::size_t slot) { (void)write_zeros(disk_, slot * segment_bytes_, header_bytes); }
-
-/// What stood there before is no record any more.
-result<void> ring::end_records() {
-  return write_zeros(disk_, segments_.back().slot * segment_bytes_ + used_,
-                     std::min<std::uint64_t>(16, segment_bytes_ - used_));
-}
 
 // ---- beyond its size ----
 
@@ -300,9 +297,8 @@ void ring::find_tail() {
     if (from.begins_at == segment_bytes_) continue;
     cursor scan(*this, from.number, 0);
     history_ = from.history;
-    bool is_any = false;
-    for (auto one = scan.next(); one && *one; one = scan.next(), is_any = true) note(**one);
-    if (!is_any) continue;
+    while (const auto record = scan.next_sound()) note(*record);
+    if (last_ == 0) continue;
     end_at(behind({from.number, from.begins_at}, scan.passed_bytes_));
     return find_last_message();
   }

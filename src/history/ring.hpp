@@ -124,6 +124,7 @@ class ring final : public durable_store {
     position_t wanted_;                     ///< what ends before it is passed over
     position_t next_;                       ///< there the next record begins …
     std::uint64_t passed_bytes_ = 0;        ///< of records that belong there, the newest included
+    std::uint64_t earlier_bytes_ = 0;       ///< the same without the newest
     base::epoch_t epoch_;                   ///< … behind an entry of this epoch; 0 = not known
     uuid history_;                          ///< before the first record that was given
     past_reader read_{base::limits::payload_bytes_max, of_->disk_.pager()};
@@ -174,7 +175,6 @@ class ring final : public durable_store {
   /// Everything from there on is void.
   void end_at(const place& end);
   void void_header(std::size_t slot);
-  result<void> end_records();
   void note(const past& what);
   /// In `segments_`; its size if there is no such segment.
   [[nodiscard]] std::size_t index_of(std::uint64_t number) const;
@@ -245,8 +245,8 @@ class ring final : public durable_store {
   struct {
     std::uint64_t segment = 0, at = 0, stamp = 0;
   } scrubbed_;
-  mutable std::optional<std::uint64_t>
-      damaged_segment_;  ///< its number; 0 = a copy of the label or the proof
+  /// Its number; 0 = a copy of the label or the proof.
+  mutable std::optional<std::uint64_t> damaged_segment_;
   position_t retained_from_ = 0;
   std::uint64_t newest_number_ = 0;   ///< no segment has had a higher one
   std::uint64_t stamp_ = 0;           ///< of the last block

@@ -189,7 +189,7 @@ result<std::optional<past>> ring::cursor::next() {
       if (end <= record.first()) return damaged_ring();
       if (end <= record.last()) record = record.until(end - 1);
     }
-    passed_bytes_ = read_.given_bytes();
+    earlier_bytes_ = std::exchange(passed_bytes_, read_.seen_bytes());
     next_ = record.last() + 1;
     epoch_ = record.what.entry_epoch;
     if (record.last() >= wanted_) return one;

@@ -89,9 +89,7 @@ result<void> ring::relabel(std::string_view bytes) {
   if (bytes.size() > label_bytes_max)
     return error(errc::refused, "the label of the history file is too long");
   if (bytes == label_ && lost_upto_ == 0) return {};
-  if (!is_version_2_) {
-    if (auto done = or_fail(upgrade()); !done) return done;
-  }
+  if (auto done = allow_retaining(); !done) return done;
   label_ = bytes;
   is_relabelled_ = true;
   return {};

@@ -79,7 +79,7 @@ void machine::work_keeper() {
     return process_->core.next_past(compared.after, compared.upto).has_value();
   };
   const bool is_idle = by == keeping_.idle_in && !has_more();
-  if (is_idle && !keeper_->lacks_note(std::numeric_limits<position_t>::max())) return;
+  if (is_idle && !keeper_->state().lacks_note(std::numeric_limits<position_t>::max())) return;
   const replica::status now = process_->core.current();
   constexpr position_t saved_lag_max = 200;
   const position_t lag = chance_.percent(10) ? 0 : chance_.below(saved_lag_max);
