@@ -91,8 +91,7 @@ result<std::unique_ptr<history_disk>> history_disk::open_to_read(const std::stri
   if (::fstat(file, &about) != 0) return made->trouble("look at");
   if (about.st_size == 0) return error(errc::refused, path + " is empty");
   if (auto done = made->identify(); !done) return done.error();
-  const auto size = static_cast<std::uint64_t>(about.st_size);
-  made->bytes_ = size - std::min(size, first_page_bytes);
+  made->bytes_ = made->size_;
   return made;
 }
 
@@ -309,12 +308,12 @@ result<void> history_disk::write(std::uint64_t at, std::span<const std::span<con
   std::array<iovec, 64> parts{};
   std::size_t taken = 0;  // of the first piece
   while (!pieces.empty()) {
-    std::size_t count = 0;
+    const std::size_t count = std::min(pieces.size(), parts.size());
     std::uint64_t bytes = 0;
-    for (std::size_t i = 0; i < std::min(pieces.size(), parts.size()); ++i) {
+    for (std::size_t i = 0; i < count; ++i) {
       const std::span<const std::byte> one = pieces[i].subspan(i == 0 ? taken : 0);
       // The system only reads from there.
-      parts[count++] = {const_cast<std::byte*>(one.data()), one.size()};  // NOLINT(*-const-cast)
+      parts[i] = {const_cast<std::byte*>(one.data()), one.size()};  // NOLINT(*-const-cast)
       bytes += one.size();
     }
     if (at + bytes > checked_) {

@@ -37,7 +37,10 @@ void history_guests::serve(stream_links::stream_ptr to, const recovered_position
     // What fills a gap here comes from nodes that the asker tries itself. Two that lack the same would wait
     // for each other, and be no keepers meanwhile.
     const bool may_have_it_soon = !file_.is_settled() && !file_.has_gap();
-    if ((file_.is_settled() && !is_durable) || !is_log_behind(behind.position))
+    // After a crash of all, the founder's file may lack what the asker's own file has. That one then only has
+    // to hear that the group went on from its end.
+    const bool is_rest_in_log = behind.position + 1 >= now.log_start && behind.position <= now.committed;
+    if ((file_.is_settled() && !is_durable) || !is_rest_in_log)
       return refuse(*to, may_have_it_soon ? errc::window_full : errc::refused,
                     "its file has " + range_text(first, last));
     last = behind.position;
@@ -70,13 +73,6 @@ void history_guests::begin(stream_links::stream_ptr to, position_t first, const 
 
 void history_guests::refuse(const byte_stream& whom, errc code, const std::string& why) {
   strand_.transport->close(whom.id(), error(code, settings_.name + " sends no history: " + why));
-}
-
-// After a crash of all, the founder's file may lack what the asker's own file has. That one then only has to
-// hear that the group went on from its end.
-bool history_guests::is_log_behind(position_t at) const {
-  const replica::status now = strand_.replica->current();
-  return at + 1 >= now.log_start && at <= now.committed;
 }
 
 /// One for each name, and none that has stopped reading.

@@ -55,8 +55,6 @@ class history_guests : engine_part {
   void keep_for_all();
   [[nodiscard]] bool is_served(const std::string& name, const claim& of) const;
   [[nodiscard]] bool has_caught_up(const uuid& process) const;
-  /// The log has all that follows.
-  [[nodiscard]] bool is_log_behind(position_t at) const;
   [[nodiscard]] bool has_place_for(const std::string& name);
   void serve_some(const std::shared_ptr<guest>& one, const history::ring* all);
   static void fill_chunk(guest& one, const history::ring* all);
