@@ -59,12 +59,10 @@ bool delivery::publish(bool starved) {
   std::function<void()> then;
   {
     const std::lock_guard hold(mutex_);
-    if (queue_.items.empty()) {
-      queue_.items.swap(staged_.items);
-      queue_.names.swap(staged_.names);
-    } else {
+    if (queue_.items.empty())
+      std::swap(queue_, staged_);
+    else
       queue_.append(std::move(staged_));
-    }
     entries_.store(queue_.items.size(), std::memory_order_relaxed);
     bytes_.store(bytes_.load(std::memory_order_relaxed) + staged_bytes_, std::memory_order_relaxed);
     if (starved && queue_.items.empty()) return false;
@@ -110,11 +108,8 @@ void delivery::learn(const replica::seat_id& seat, const std::string& name) {
 
 const std::string* delivery::name_of(const replica::seat_id& seat) {
   if (latest_sender_ == nullptr || latest_ != seat) {
-    auto at = senders_.find(seat);
-    if (at == senders_.end()) {
-      learn(seat, to_string(seat.process));
-      at = senders_.find(seat);
-    }
+    const auto [at, is_new] = senders_.try_emplace(seat);
+    if (is_new) at->second.name = std::make_shared<const std::string>(to_string(seat.process));
     latest_ = seat;
     latest_sender_ = &at->second;  // a map of nodes: stays where it is
   }
@@ -134,8 +129,7 @@ delivery::taken delivery::take(batch& into, std::chrono::milliseconds timeout) {
     waiting_ = false;
   }
   if (queue_.items.empty()) return {};
-  queue_.items.swap(into.items);
-  queue_.names.swap(into.names);
+  std::swap(queue_, into);
   entries_.store(0, std::memory_order_relaxed);
   bytes_.store(0, std::memory_order_relaxed);
   return {true, std::exchange(starved_, false)};

@@ -76,7 +76,7 @@ bool delivery_spool::publish(bool starved) {
   write();
   read();
   // The application wakes the strand for what is ready in memory, the file's thread for everything else.
-  const bool is_ready = oldest_ || (batches_in_file_ == 0 && !is_writing_);
+  const bool is_ready = oldest_ || (batches_in_file_ == 0 && writing_bytes_ == 0);
   return delivery_.publish(is_ready) && !(starved && has_room());
 }
 
@@ -101,7 +101,7 @@ void delivery_spool::take_staged() {
 void delivery_spool::fill_queue() {
   if (delivery_.is_full()) return;
   if (oldest_) return deliver(*std::exchange(oldest_, std::nullopt));
-  if (batches_in_file_ != 0 || is_writing_) return;
+  if (batches_in_file_ != 0 || writing_bytes_ != 0) return;
   deliver(std::exchange(newest_, {}));
   newest_bytes_ = 0;
   is_in_use_ = false;
@@ -137,9 +137,8 @@ void delivery_spool::page_out_soon(const replica::page_out& what) {
 }
 
 void delivery_spool::write() {
-  if (is_writing_ || newest_bytes_ < write_bytes_min || strand_.now < writes_again_at_) return;
+  if (writing_bytes_ != 0 || newest_bytes_ < write_bytes_min || strand_.now < writes_again_at_) return;
   if (const auto started = start_thread(); !started) return note_full(started.error().text);
-  is_writing_ = true;
   writing_bytes_ = std::exchange(newest_bytes_, 0);
   thread_->run([this, events = std::make_shared<batch>(std::exchange(newest_, {}))] {
     strand_.post([this, events, how = batches_.push(*events)] { handle_written(std::move(*events), how); });
@@ -147,7 +146,6 @@ void delivery_spool::write() {
 }
 
 void delivery_spool::handle_written(batch events, const result<void>& how) {
-  is_writing_ = false;
   writing_bytes_ = 0;
   if (failure_) return;
   if (!how) {

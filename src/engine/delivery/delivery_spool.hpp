@@ -73,8 +73,8 @@ class delivery_spool : engine_part {
   std::uint64_t bytes_ = 0, allowed_bytes_ = 0;
   batch newest_;
   std::uint64_t newest_bytes_ = 0;
-  std::uint64_t writing_bytes_ = 0;  ///< of the batch that the thread writes
-  bool is_writing_ = false, is_reading_ = false;
+  std::uint64_t writing_bytes_ = 0;  ///< of the batch that the thread writes; 0 = there is none
+  bool is_reading_ = false;
   std::uint64_t batches_in_file_ = 0;
   std::deque<item> unwritten_;  ///< of the batches in the file, the items that are no messages
   std::optional<batch> oldest_;

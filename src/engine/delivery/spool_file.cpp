@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
+#include <utility>
 
 #include "engine/history_file/history_disk.hpp"
 #include "tls/files/whole_io.hpp"
@@ -21,11 +22,12 @@ result<std::uint64_t> spool_file::append(std::span<const std::span<const std::by
   const std::uint64_t used = space_.used.fetch_add(bytes);
   result<void> done = open();
   if (done) done = check_room(used, bytes);
-  if (done) done = write(pieces);
-  if (done) {
-    end_ += bytes;
-    return end_ - bytes;
+  std::uint64_t at = end_;
+  for (const auto& piece : pieces) {
+    if (done && !tls::write_all(file_, piece, static_cast<off_t>(at))) done = failure("write");
+    at += piece.size();
   }
+  if (done) return std::exchange(end_, at);
   space_.used -= bytes;
   if (end_ == 0)
     close();
@@ -70,15 +72,6 @@ result<void> spool_file::check_room(std::uint64_t used, std::uint64_t more) cons
                                      std::to_string(free >> 20U) +
                                      " MiB free, and can spare no more than the " +
                                      std::to_string(used >> 20U) + " MiB that the spool has");
-  return {};
-}
-
-result<void> spool_file::write(std::span<const std::span<const std::byte>> pieces) const {
-  std::uint64_t at = end_;
-  for (const std::span<const std::byte> piece : pieces) {
-    if (!tls::write_all(file_, piece, static_cast<off_t>(at))) return failure("write");
-    at += piece.size();
-  }
   return {};
 }
 

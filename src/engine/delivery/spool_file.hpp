@@ -33,7 +33,6 @@ class spool_file final : public history::spool {
   [[nodiscard]] result<void> open();
   void close();
   [[nodiscard]] result<void> check_room(std::uint64_t used, std::uint64_t more) const;
-  [[nodiscard]] result<void> write(std::span<const std::span<const std::byte>> pieces) const;
   [[nodiscard]] error failure(const char* doing) const;
 
   spool_space& space_;
