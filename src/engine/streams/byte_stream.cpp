@@ -266,16 +266,10 @@ bool byte_stream::close(const std::string& why) {
 // ---- who does not wait in a call ----
 
 byte_stream::turn::~turn() {
-  if (!owns_lock() || !of_.has_calls_) return;
+  if (!owns_lock()) return;
   std::array<std::function<void()>, 4> due;
-  of_.has_calls_ = false;
-  for (std::size_t i = 0; i < due.size(); ++i) {
-    if (!of_.calls_[i]) continue;
-    if (of_.is_over(static_cast<wait>(i)))
-      due[i].swap(of_.calls_[i]);
-    else
-      of_.has_calls_ = true;
-  }
+  for (std::size_t i = 0; i < due.size(); ++i)
+    if (of_.calls_[i] && of_.is_over(static_cast<wait>(i))) due[i].swap(of_.calls_[i]);
   unlock();
   for (const auto& then : due)
     if (then) then();
@@ -316,7 +310,6 @@ void byte_stream::call_when(wait is_over, std::function<void()> then) {
   const turn now(*this);
   take();
   calls_[static_cast<std::size_t>(is_over)] = std::move(then);
-  has_calls_ = true;
 }
 
 // ---- its end, and what comes ----

@@ -199,9 +199,8 @@ class byte_stream : public std::enable_shared_from_this<byte_stream> {
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::array<std::function<void()>, 4> calls_;  // for each `wait`
-  bool has_calls_ = false;
-  bool is_taken_;             // by the application here
-  bool is_answered_ = false;  // by the other side's
+  bool is_taken_;                               // by the application here
+  bool is_answered_ = false;                    // by the other side's
   std::optional<error> end_;
   net::connection_id id_;
   bool is_lasting_ = false;  // it can go on over another connection
