@@ -48,8 +48,7 @@ void disk_state::take_record(std::string_view record) {
   if (record.size() != number_bytes || take_number(record) != checksum_ || whole_bytes_ == 0)
     throw std::runtime_error(
         "it is damaged, or does not follow the one before. `records` has to return each one whole, zero "
-        "bytes "
-        "included, and the oldest first");
+        "bytes included, and the oldest first");
   if (take_bytes(content, 2).front() != record_format)
     throw std::runtime_error("it has the format of a later version: upgrade this node");
   books_.at = take_position(content);

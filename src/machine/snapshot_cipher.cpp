@@ -1,7 +1,6 @@
 #include "machine/snapshot_cipher.hpp"
 
 #include <array>
-#include <random>
 #include <stdexcept>
 
 #include "machine/encoding.hpp"
@@ -41,11 +40,6 @@ result<snapshot_keys> snapshot_keys::of(const config& options) {
   if (!read) return error(errc::bad_file, "gcache.encryption_key_file=" + current + ": " + read.error().text);
   made.wanted = read->key;
   return made;
-}
-
-std::unique_ptr<snapshot_cipher> snapshot_cipher::for_new_file(const tls::secret_key& key) {
-  std::random_device source;
-  return std::make_unique<snapshot_cipher>(key, std::uniform_int_distribution<std::uint64_t>()(source));
 }
 
 std::unique_ptr<snapshot_cipher> snapshot_cipher::for_header(std::string_view header,

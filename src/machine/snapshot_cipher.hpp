@@ -34,7 +34,6 @@ class snapshot_cipher {
   static constexpr std::size_t header_bytes = 32 + added_bytes;
 
   snapshot_cipher(const tls::secret_key& key, std::uint64_t file_id) : sealer_(key), file_id_(file_id) {}
-  static std::unique_ptr<snapshot_cipher> for_new_file(const tls::secret_key& key);
   /// Null unless these bytes are a sound header. Throws if no key fits.
   static std::unique_ptr<snapshot_cipher> for_header(std::string_view header, const snapshot_keys& keys);
 

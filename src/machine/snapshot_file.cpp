@@ -12,6 +12,7 @@
 #include <cstdio>
 #include <locale>
 #include <memory>
+#include <random>
 #include <stdexcept>
 #include <streambuf>
 #include <system_error>
@@ -211,7 +212,9 @@ void snapshot_file::create(use purpose, const snapshot_keys& keys) {
   else
     draft_ = name;
   if (!keys.wanted) return;
-  cipher_ = snapshot_cipher::for_new_file(*keys.wanted);
+  std::random_device source;
+  const std::uint64_t file_id = std::uniform_int_distribution<std::uint64_t>()(source);
+  cipher_ = std::make_unique<snapshot_cipher>(*keys.wanted, file_id);
   append_stored(cipher_->header());
 }
 
