@@ -123,9 +123,9 @@ class ring final : public durable_store {
     std::uint64_t at_ = 0;                  ///< bytes read of `segment_`
     position_t wanted_;                     ///< what ends before it is passed over
     position_t next_;                       ///< there the next record begins …
+    base::epoch_t epoch_;                   ///< … behind an entry of this epoch; 0 = not known
     std::uint64_t passed_bytes_ = 0;        ///< of records that belong there, the newest included
     std::uint64_t earlier_bytes_ = 0;       ///< the same without the newest
-    base::epoch_t epoch_;                   ///< … behind an entry of this epoch; 0 = not known
     uuid history_;                          ///< before the first record that was given
     past_reader read_{base::limits::payload_bytes_max, of_->disk_.pager()};
     std::uint64_t filled_bytes_ = 0;  ///< that `read_` was given
