@@ -286,11 +286,7 @@ void core::handle_dial_failed(std::uint64_t dial, net::dial_failure why, const s
   has_new_troubles_ = true;
   ++numbers_.count.dials_failed;
   founding_.note_failed(dial, why == net::dial_failure::refused);
-  const mesh::failure kind = why == net::dial_failure::refused      ? mesh::failure::refused
-                             : why == net::dial_failure::timed_out  ? mesh::failure::timed_out
-                             : why == net::dial_failure::unresolved ? mesh::failure::unresolved
-                                                                    : mesh::failure::unreachable;
-  strand_.mesh->handle_dial_failed(strand_.now, dial, kind, text);
+  strand_.mesh->handle_dial_failed(strand_.now, dial, why, text);
 }
 
 void core::give_up(errc reason, const std::string& why) {

@@ -13,6 +13,7 @@
 
 #include "base/log.hpp"
 #include "link/link.hpp"
+#include "mesh/mesh.hpp"
 #include "net/allow_list.hpp"
 #include "net/path.hpp"
 #include "net/threads.hpp"
@@ -48,8 +49,8 @@ struct outgoing {
   unsigned replaces = 0;  ///< see link::send
 };
 
-/// Why a dial came to nothing.
-enum class dial_failure { refused, unreachable, timed_out, unresolved };
+/// Why a dial came to nothing. It is never `rejected`, since a connection that was made ends by `on_down`.
+using dial_failure = mesh::failure;
 
 /// Whether this thread may do what follows from messages, which saves it a round through the event loop.
 enum class follow_up : std::uint8_t { here, later };
