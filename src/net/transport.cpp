@@ -111,10 +111,6 @@ void transport::stop_listening() {
 
 std::uint16_t transport::port() const { return inside_->shared.port; }
 
-void transport::dial(std::uint64_t token, std::string address, bool prepared) {
-  dial(token, std::move(address), [prepared](link::settings& how) { how.dials_prepared = prepared; });
-}
-
 void transport::dial(std::uint64_t token, std::string address, adaption adapt) {
   std::make_shared<dialling>(inside_->shared, inside_->context, token, std::move(address), std::move(adapt))
       ->start();

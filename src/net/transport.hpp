@@ -85,6 +85,8 @@ class handler {
 
 class transport {
  public:
+  using adaption = std::function<void(link::settings&)>;
+
   /// `make_link_settings` is asked for each new connection (so that reloaded certificates, and another policy
   /// in force or prepared, apply to new links). It may be called from any of the threads.
   transport(settings how, std::function<link::settings()> make_link_settings, handler& owner,
@@ -106,12 +108,8 @@ class transport {
   /// Resolves (all addresses, IPv6 and IPv4, tried in turn) and connects to host:port; the outcome comes as
   /// on_up, on_down or on_dial_failed with this token. Tokens are never reused: the connection's id is
   /// `mesh::id_of_dial(token)`, so whoever sees it knows the dial that made it.
-  /// With `prepared` the link is made by the prepared policy, if there still is one when the connection is.
-  void dial(std::uint64_t token, std::string address, bool prepared = false);
-  /// The same for a link that is no ordinary one: `adapt` changes what `make_link_settings` says, on the
-  /// thread that makes the connection.
-  using adaption = std::function<void(link::settings&)>;
-  void dial(std::uint64_t token, std::string address, adaption adapt);
+  /// `adapt` changes what `make_link_settings` says, on the thread that makes the connection.
+  void dial(std::uint64_t token, std::string address, adaption adapt = {});
   void send(connection_id id, std::vector<outgoing> frames);
   /// From the engine's strand, with no lock held: a few bytes are written before this returns, unless another
   /// thread is at that connection. What the caller does next may take a while, and the peer waits for them.

@@ -64,6 +64,8 @@ class Faces : public testing::Test {
   }
 };
 
+void by_prepared(link::settings& how) { how.dials_prepared = true; }
+
 TEST_F(Faces, FromPlaintextToTlsUnderTraffic) {
   party a(plain[0]), b(plain[1]);
   a.use(face_of(plain[0], "old"));
@@ -79,7 +81,7 @@ TEST_F(Faces, FromPlaintextToTlsUnderTraffic) {
   traffic before(a, in_the_clear.first);
   b.use(face_of(plain[1], "old"), face_of(secure[1], "new"));
   a.use(face_of(plain[0], "old"), face_of(secure[0], "new"));
-  a.wire().dial(2, b.address(), true);
+  a.wire().dial(2, b.address(), by_prepared);
   const auto encrypted = ends_of(a, b, 2, "new");
   EXPECT_EQ(a.look(encrypted.first).version, "TLSv1.3");
   EXPECT_EQ(b.look(encrypted.second).version, "TLSv1.3");
@@ -92,7 +94,7 @@ TEST_F(Faces, FromPlaintextToTlsUnderTraffic) {
   b.use(face_of(secure[1], "new"));
   a.use(face_of(secure[0], "new"));
   a.wire().close(in_the_clear.first, hauberk::error(errc::closed, "made by the old policy"));
-  a.wire().dial(3, b.address(), true);  // nothing is prepared any more
+  a.wire().dial(3, b.address(), by_prepared);  // nothing is prepared any more
   EXPECT_EQ(a.look(ends_of(a, b, 3, "new").first).version, "TLSv1.3");
   const std::uint64_t second = after.stop();
   EXPECT_TRUE(eventually([&] { return next == second + 1; })) << next << " of " << second;
@@ -119,8 +121,8 @@ TEST_F(Faces, EachOfTwoPoliciesOnOnePort) {
       };
       use(a, 0);
       use(b, 1);
-      a.wire().dial(1, b.address(), false);
-      a.wire().dial(2, b.address(), true);
+      a.wire().dial(1, b.address());
+      a.wire().dial(2, b.address(), by_prepared);
       EXPECT_EQ(a.look(ends_of(a, b, 1, "old").first).version, old_tls ? "TLSv1.3" : "none");
       EXPECT_EQ(a.look(ends_of(a, b, 2, "new").first).version, new_tls ? "TLSv1.3" : "none");
     }

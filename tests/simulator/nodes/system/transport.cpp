@@ -189,10 +189,6 @@ result<void> transport::start() {
 void transport::stop_listening() { inside_->home.accept = nullptr; }
 std::uint16_t transport::port() const { return group_port; }
 
-void transport::dial(std::uint64_t token, std::string address, bool prepared) {
-  dial(token, std::move(address), [prepared](link::settings& how) { how.dials_prepared = prepared; });
-}
-
 void transport::dial(std::uint64_t token, std::string address, adaption adapt) {
   nodes::machine& home = inside_->home;
   const auto parts = mesh::split_address(address);
