@@ -50,11 +50,6 @@ struct keeper_set {
   [[nodiscard]] static bool is_majority(const std::vector<keeper>& side, const Is& is_so) {
     return !side.empty() && agreed_by(side, is_so);
   }
-  /// Of one side, at least.
-  template <typename Is>
-  [[nodiscard]] bool has_majority(const Is& is_so) const {
-    return is_majority(now, is_so) || is_majority(next, is_so);
-  }
 
   bool operator==(const keeper_set&) const = default;
 

@@ -46,7 +46,9 @@ bool is_damage_survived(simulation& group, const profile& drawn) {
     for (const replica::file_mark& mark : group.at(i).kept_history().marks) views.push_back(mark.what);
     for (const replica::view_ptr& v : views)
       if (v && v->keepers.is_binding() &&
-          (v->keepers.has_majority(is_bad) || std::ranges::none_of(v->keepers.now, has_data)))
+          (replica::keeper_set::is_majority(v->keepers.now, is_bad) ||
+           replica::keeper_set::is_majority(v->keepers.next, is_bad) ||
+           std::ranges::none_of(v->keepers.now, has_data)))
         return false;
   }
   return true;

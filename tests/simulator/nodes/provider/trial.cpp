@@ -62,7 +62,10 @@ layout draw_layout(base::random& chance, const run_order& order) {
 bool is_quorum(const node& one, const node& witness) {
   const replica::file_state file = history_of(witness);
   const auto is_it = [&](const replica::keeper& each) { return each.name == one.name; };
-  return file.can_claim() && file.newest().keepers.has_majority(is_it);
+  if (!file.can_claim()) return false;
+  const replica::keeper_set keepers = file.newest().keepers;
+  return replica::keeper_set::is_majority(keepers.now, is_it) ||
+         replica::keeper_set::is_majority(keepers.next, is_it);
 }
 
 /// The other keepers are a quorum without it. Nothing while it is down, or its file does not tell.
