@@ -164,8 +164,7 @@ void mesh::end_links(time_point now) {
 
 void mesh::drop(time_point now, connection_id id, const hauberk::error& why) {
   const link_state link = links_.at(id);
-  const auto process = processes_.find(link.process);
-  if (process != processes_.end() && process->second.used == id) lost(now, link.process, link, why);
+  if (connection_of(link.process) == id) lost(now, link.process, link, why);
   effects_.emplace_back(close_link{id, why});
 }
 

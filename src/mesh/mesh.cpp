@@ -100,10 +100,8 @@ void mesh::tune(time_point now, const settings& how) {
 void mesh::handle_up(time_point now, connection_id id, bool dialled, const std::string& remote,
                      const hello& peer, std::uint64_t material) {
   HAUBERK_ASSERT(!links_.contains(id), "a link comes up once");
-  book_entry* entry = nullptr;
-  std::optional<std::string> address;
-  if (dialled) address = finish_dial(id & ~id_of_dial(0));
-  if (address) entry = entry_at(*address);
+  const auto address = dialled ? finish_dial(id & ~id_of_dial(0)) : std::nullopt;
+  book_entry* const entry = address ? entry_at(*address) : nullptr;
   if (peer.process == how_.self) {
     if (entry != nullptr) entry->is_self = true;
     close(id, errc::refused, "the peer is " + std::string(words_itself));
@@ -162,8 +160,7 @@ void mesh::handle_down(time_point now, connection_id id, const hauberk::error& w
   if (at == links_.end()) return;
   const link_state link = at->second;
   links_.erase(at);
-  const auto process = processes_.find(link.process);
-  if (process != processes_.end() && process->second.used == id) {
+  if (connection_of(link.process) == id) {
     lost(now, link.process, link, why);
   } else {
     tidy_process(link.process);
