@@ -255,7 +255,7 @@ void describe(CLI::App& command, options_request& options) {
       "can change while the node runs, by group::set_option. 'at once': at this node. 'by a reload': when\n"
       "this node next loads its files. 'for the group': at all members (also by hauberk rotate).\n"
       "Example: hauberk options evs.suspect_timeout\n");
-  command.add_option("KEY", options.keys, "show only these, and which values are allowed");
+  command.add_option("KEY", options.keys, "show only these, with their whole meaning and allowed values");
   command.add_flag("--json", options.json, "one JSON object per option");
 }
 

@@ -37,6 +37,19 @@ TEST(OptionList, HasEveryOptionWithAMeaning) {
   EXPECT_THAT(list_options({{"pc.weight"}, false}), HasSubstr("This member's votes in every quorum."));
 }
 
+TEST(OptionList, ShortensMeaningsOnlyInTheWholeTable) {
+  const std::string table = list_options({{}, false});
+  EXPECT_THAT(table, HasSubstr("  This member's votes in every quorum.\n"));
+  EXPECT_THAT(table, HasSubstr("  The time between two heartbeats.\n"));
+  EXPECT_THAT(table, HasSubstr("  The cipher suites for TLS 1.3 and TLS 1.2.\n"));
+  EXPECT_THAT(table, testing::Not(HasSubstr(". ")));
+
+  const std::string whole = "This member's votes in every quorum. 0 makes it an observer.";
+  EXPECT_THAT(list_options({{"pc.weight"}, false}), HasSubstr(whole));
+  EXPECT_THAT(list_options({{"pc.weight"}, true}), HasSubstr(whole));
+  EXPECT_THAT(list_options({{}, true}), HasSubstr(whole));
+}
+
 TEST(Log, LinesAsJsonHaveTheirFields) {
   testing::internal::CaptureStderr();
   const logger log("info", true);
