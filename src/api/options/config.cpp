@@ -291,12 +291,11 @@ class parser {
     auto& how = to_.replication;
     how.peer_timeout = to_.sockets.dial_timeout;
     to_.meshing.retry_min = std::min(to_.meshing.retry_min, to_.meshing.retry_max);
-    const auto is_given = [&](std::string_view key) { return given_.contains(key); };
-    if (to_.is_server && !is_given("evs.keepalive_period") && !is_given("evs.suspect_timeout") &&
-        !is_given("evs.inactive_timeout"))
+    if (to_.is_server && !given_.contains("evs.keepalive_period") &&
+        !given_.contains("evs.suspect_timeout") && !given_.contains("evs.inactive_timeout"))
       set_default("evs.inactive_timeout", std::string(options::server_inactive_timeout));
     // A batch then saves syncs, too, and what waits for one cannot be lost.
-    if (to_.is_server && to_.common().is_durable && !is_given("gcs.batch_delay"))
+    if (to_.is_server && to_.common().is_durable && !given_.contains("gcs.batch_delay"))
       set_default("gcs.batch_delay", "PT0.015S");
     const bool has_followed = follow("evs.suspect_timeout", how.suspect_timeout, 3 * how.keepalive_period,
                                      5 * how.keepalive_period);

@@ -26,10 +26,17 @@ verdict set_name(std::string& to, const std::string& text) {
   return doubtful(base::as_utf8(text) == text ? "" : "the name is not UTF-8: save the file as UTF-8");
 }
 
-// `config::parse` has looked at it before all other options.
-verdict check_profile(draft&, const std::string& text) {
-  const std::string small = grammar::lower(text);
-  return small == "program" || small == server_profile ? good() : not_allowed();
+/// Only checks the value, in capitals or not. Other code reads it.
+setter one_of(const std::set<std::string_view>& words) {
+  return [=](draft&, const std::string& text) {
+    return words.contains(grammar::lower(text)) ? good() : not_allowed();
+  };
+}
+
+/// A missing port comes from base_port, which can stand later in the text: `config::parse` adds it.
+std::string address_text(const std::string& host, std::optional<std::uint16_t> port) {
+  if (port) return grammar::join_address(host, *port);
+  return host.find(':') == std::string::npos ? host : '[' + host + ']';
 }
 
 verdict set_listen(draft& to, const std::string& text) {
@@ -40,11 +47,8 @@ verdict set_listen(draft& to, const std::string& text) {
     const auto address = grammar::parse_address(one);
     if (!address) return not_allowed();
     on_ssl = on_ssl || address->scheme == "ssl";
-    // The port may come from base_port, which can stand later in the text: `config::parse` adds it.
     const bool any = address->host.empty() || address->host == "*";
-    const std::string host = any ? "::" : address->host;
-    one = address->port ? grammar::join_address(host, *address->port)
-                        : (host.find(':') == std::string::npos ? host : '[' + host + ']');
+    one = address_text(any ? "::" : address->host, address->port);
   }
   to.listen = std::move(listen);
   to.listens_on_ssl = on_ssl;
@@ -64,9 +68,7 @@ verdict set_peers(draft& to, const std::string& text) {
     if (!address || address->host.empty() || address->host == "*" || address->port == std::uint16_t{0})
       return not_allowed();
     hosts.push_back(address->host.substr(0, address->host.find('%')));
-    one = address->port
-              ? grammar::join_address(address->host, *address->port)
-              : (address->host.find(':') == std::string::npos ? address->host : '[' + address->host + ']');
+    one = address_text(address->host, address->port);
   }
   to.peers = std::move(peers);
   return doubtful(doubts_about(hosts));
@@ -135,11 +137,6 @@ verdict set_ignore_sb(draft& to, const std::string& text) {
   return *read && !to.is_server ? no_effect("no effect: half of a group never goes on by itself") : good();
 }
 
-verdict check_on_difference(draft& /*to*/, const std::string& text) {
-  const std::string small = grammar::lower(text);
-  return small.empty() || small == "report" || small == "stop" || small == "ignore" ? good() : not_allowed();
-}
-
 verdict check_yes_or_no(draft& /*to*/, const std::string& text) {
   return text.empty() || grammar::parse_boolean(text) ? good() : not_allowed();
 }
@@ -173,7 +170,7 @@ section identity_options() {
       {.key = profile_key,
        .fallback = "program",
        .allowed = "program or mariadb",
-       .apply = check_profile,
+       .apply = one_of({"program", server_profile}),  // `config::parse` reads it before all others
        .manual = "`mariadb` selects the [defaults for MariaDB](#defaults-at-a-mariadb-server). The provider "
                  "sets it by itself."},
       {.key = "gmcast.listen_addr",
@@ -336,7 +333,7 @@ section service_options() {
   std::vector<row> all = {
       {.key = "service.on_difference",
        .allowed = "report, stop or ignore",
-       .apply = check_on_difference,
+       .apply = one_of({"", "report", "stop", "ignore"}),
        .manual = "What this member does when [members differ](../services.md#members-that-differ). The "
                  "default is `stop`: it refuses calls while it differs from most others. With `report` it "
                  "only reports that, and with `ignore` it does not compare."},
