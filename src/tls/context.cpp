@@ -379,7 +379,6 @@ std::string summary(const certificate& of) {
 
 const certificate& context::own() const { return state_->own; }
 const std::vector<certificate>& context::anchors() const { return state_->trusted; }
-bool context::is_shared_pair() const { return state_->shared_pair; }
 bool context::checks_names() const { return state_->checks_names; }
 bool context::lists_peers() const { return !state_->who.listed.empty() || !state_->who.pins.empty(); }
 const std::string& context::anchors_pem() const { return state_->anchors_pem; }

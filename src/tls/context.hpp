@@ -42,8 +42,6 @@ class context {
   static result<context> load(const settings& from, std::int64_t now, const base::logger& words);
 
   [[nodiscard]] const certificate& own() const;
-  /// One certificate copied to all nodes (it is its own trust anchor): then the chain alone decides.
-  [[nodiscard]] bool is_shared_pair() const;
   /// True when a peer must be named in its certificate (`socket.ssl_identity`).
   [[nodiscard]] bool checks_names() const;
   /// True when that option lists the names or fingerprints of all peers.

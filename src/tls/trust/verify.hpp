@@ -19,7 +19,7 @@ inline constexpr int chain_depth_max = 8;  ///< intermediates between a node and
 /// What a context keeps when it gets other lists.
 struct context_basis {
   certificate own;
-  bool shared_pair = false;
+  bool shared_pair = false;  ///< one certificate, its own trust anchor, at all nodes
   bool checks_names = true;
   identity_rule who;
   profile rules = profile::standard;

@@ -11,6 +11,7 @@
 
 #include "authority/issuer.hpp"
 #include "base/limits.hpp"
+#include "tls/trust/verify.hpp"
 #include "unit/tls/authority.hpp"
 #include "unit/tls/wire.hpp"
 
@@ -194,7 +195,7 @@ TEST_F(Lists, ASharedPairVouchesForNoList) {
       0);
   const std::string own = authority.list("-crldays 30 -cert " + pair.cert + " -keyfile " + pair.key);
   const context ours = test::load(pair.settings());
-  ASSERT_TRUE(ours.is_shared_pair());
+  ASSERT_TRUE(ours.inside().shared_pair);
   EXPECT_THAT(refusal(ours, der_of(own)), HasSubstr("is not signed by"));
   EXPECT_TRUE(test::load(with(pair, own)).lists().empty());
 }
@@ -248,7 +249,7 @@ TEST_F(Lists, OnlyACaSignsLists) {
                    two = self_signed("db2", "basicConstraints=CA:FALSE");
   one.ca = two.ca = joined(authority.dir().path(), {one.cert, two.cert});
   const context ours = test::load(one.settings()), theirs = test::load(two.settings());
-  ASSERT_FALSE(ours.is_shared_pair());
+  ASSERT_FALSE(ours.inside().shared_pair);
   ASSERT_TRUE(takes(ours, theirs));
   const base::buffer list = told(authority, "-crldays 30 -cert " + two.cert + " -keyfile " + two.key);
   EXPECT_THAT(refusal(ours, list), HasSubstr("is not signed by a CA"));

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "support/certificates.hpp"
+#include "tls/trust/verify.hpp"
 #include "unit/tls/shell.hpp"
 #include "unit/tls/suites.hpp"
 #include "unit/tls/wire.hpp"
@@ -54,7 +55,7 @@ TEST_F(recipes, three_nodes_of_one_ca_shake_hands_both_ways_though_all_have_seri
                                    test::load(node("pxc3"))};
   for (const context& a : nodes) {
     EXPECT_EQ(a.own().serial, "01");
-    EXPECT_FALSE(a.is_shared_pair());
+    EXPECT_FALSE(a.inside().shared_pair);
     EXPECT_TRUE(a.checks_names());
     EXPECT_EQ(a.policy_text(), nodes[0].policy_text());
     for (const context& b : nodes) {
@@ -81,7 +82,7 @@ TEST_F(recipes, the_nodes_certificates_are_of_version_1_or_3_without_usages) {
 
 TEST_F(recipes, the_shared_pair_is_its_own_anchor_and_lasts_beyond_the_year_3000) {
   const context own = test::load(shared());
-  EXPECT_TRUE(own.is_shared_pair());
+  EXPECT_TRUE(own.inside().shared_pair);
   EXPECT_FALSE(own.checks_names());
   EXPECT_GT(own.own().not_after, 32503680000) << "the year 3000";
   const auto seen = test::shake(own, own);
@@ -93,7 +94,7 @@ TEST_F(recipes, the_shared_pair_with_itself_as_ca_is_the_same_group) {
   settings named = shared();
   named.ca_file = named.cert_file;
   const context own = test::load(named);
-  EXPECT_TRUE(own.is_shared_pair());
+  EXPECT_TRUE(own.inside().shared_pair);
   EXPECT_EQ(own.policy_text(), test::load(shared()).policy_text());
   EXPECT_TRUE(test::shake(own, test::load(shared())).both_ready());
 }
