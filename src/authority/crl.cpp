@@ -10,8 +10,6 @@
 namespace hauberk::tls {
 namespace {
 
-using integer_ptr = std::unique_ptr<ASN1_INTEGER, freer<ASN1_INTEGER_free>>;
-using time_ptr = std::unique_ptr<ASN1_TIME, freer<ASN1_TIME_free>>;
 using revoked_ptr = std::unique_ptr<X509_REVOKED, freer<X509_REVOKED_free>>;
 
 struct known_lists {
@@ -30,12 +28,6 @@ result<known_lists> read_lists(const std::string& path, X509* ca) {
     (is_mine ? made.mine : made.others).push_back(std::move(one));
   }
   ERR_clear_error();
-  return made;
-}
-
-integer_ptr integer_of(std::int64_t value) {
-  integer_ptr made(ASN1_INTEGER_new());
-  if (made != nullptr && ASN1_INTEGER_set_int64(made.get(), value) != 1) made.reset();
   return made;
 }
 
@@ -60,9 +52,7 @@ bool take_over(const known_lists& known, ledger& book) {
     const STACK_OF(X509_REVOKED)* all = X509_CRL_get_REVOKED(one.get());
     for (int i = 0; i < sk_X509_REVOKED_num(all); ++i) {
       const X509_REVOKED* each = sk_X509_REVOKED_value(all, i);
-      const ASN1_INTEGER* serial = X509_REVOKED_get0_serialNumber(each);
-      const std::string text =
-          hex(ASN1_STRING_get0_data(serial), static_cast<std::size_t>(ASN1_STRING_length(serial)));
+      const std::string text = hex(X509_REVOKED_get0_serialNumber(each));
       is_new = book.revoke(text, seconds_of(X509_REVOKED_get0_revocationDate(each)), {}) || is_new;
     }
   }
@@ -78,10 +68,7 @@ int reason_code(const std::string& reason) {
 }
 
 bool add_revoked(X509_CRL* list, const ledger_entry& entry) {
-  BIGNUM* number = nullptr;
-  const bool is_read = BN_hex2bn(&number, entry.serial.c_str()) > 0;
-  const integer_ptr serial(is_read ? BN_to_ASN1_INTEGER(number, nullptr) : nullptr);
-  BN_free(number);
+  const integer_ptr serial(s2i_ASN1_INTEGER(nullptr, ("0x" + entry.serial).c_str()));
   revoked_ptr made(X509_REVOKED_new());
   const time_ptr when(ASN1_TIME_set(nullptr, entry.revoked.value_or(0)));
   if (serial == nullptr || made == nullptr || when == nullptr ||
@@ -101,7 +88,7 @@ bool add_revoked(X509_CRL* list, const ledger_entry& entry) {
 
 bool set_frame(X509_CRL* list, X509* ca, std::int64_t number, std::int64_t now, std::int64_t next) {
   const time_ptr from(ASN1_TIME_set(nullptr, now - clock_skew_seconds)), until(ASN1_TIME_set(nullptr, next));
-  const integer_ptr count = integer_of(number);
+  const integer_ptr count(s2i_ASN1_INTEGER(nullptr, std::to_string(number).c_str()));
   X509V3_CTX about;
   X509V3_set_ctx(&about, ca, nullptr, nullptr, list, 0);
   const std::unique_ptr<X509_EXTENSION, freer<X509_EXTENSION_free>> issuer(
@@ -144,7 +131,7 @@ result<crl_made> write_crl(const crl_request& what, std::int64_t now) {
   }
   good = good && X509_CRL_sort(list.get()) == 1 &&
          X509_CRL_sign(list.get(), by->key.get(), digest_for(by->key.get())) > 0;
-  if (!good) return signing_failed("making the CRL");
+  if (!good) return step_failed("making the CRL");
   std::string text = pem_of(list.get());
   for (const crl_ptr& other : known->others) text += pem_of(other.get());
   if (auto written = replace_file(what.crl_file, text, 0644); !written) return written.error();

@@ -1,13 +1,12 @@
 // Key generation, extensions and signing. A failed call leaves nothing behind.
 #include "authority/issuer.hpp"
 
-#include <openssl/rand.h>
+#include <openssl/bn.h>
 #include <openssl/rsa.h>
 #include <openssl/x509v3.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 
 #include "authority/signing.hpp"
 #include "base/utf8.hpp"
@@ -24,7 +23,7 @@ result<void> save(X509* certificate, EVP_PKEY* key, const pair_files& into) {
   if (!passphrase) return passphrase.error();
   const secret_text secret = pem_of(key, *passphrase);
   const std::string open = pem_of(certificate);
-  if (secret.text.empty() || open.empty()) return signing_failed("writing PEM");
+  if (secret.text.empty() || open.empty()) return step_failed("writing PEM");
   auto made = create_file(into.key, secret.text, 0600);
   if (!made) return made;
   made = create_file(into.cert, open, 0644);
@@ -33,14 +32,10 @@ result<void> save(X509* certificate, EVP_PKEY* key, const pair_files& into) {
 }
 
 bool set_serial(X509* certificate) {
-  std::array<unsigned char, 16> bytes{};
-  if (RAND_bytes(bytes.data(), static_cast<int>(bytes.size())) != 1) return false;
-  bytes[0] = static_cast<unsigned char>((bytes[0] & 0x7f) | 0x40);  // positive, and always 16 bytes long
-  BIGNUM* number = BN_bin2bn(bytes.data(), static_cast<int>(bytes.size()), nullptr);
-  const bool good =
-      number != nullptr && BN_to_ASN1_INTEGER(number, X509_get_serialNumber(certificate)) != nullptr;
-  BN_free(number);
-  return good;
+  constexpr int bits = 127;  // with the first one set it is positive, and always 16 bytes long
+  const std::unique_ptr<BIGNUM, freer<BN_free>> number(BN_new());
+  return number != nullptr && BN_rand(number.get(), bits, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1 &&
+         BN_to_ASN1_INTEGER(number.get(), X509_get_serialNumber(certificate)) != nullptr;
 }
 
 /// Version, serial, dates and key.
@@ -134,7 +129,7 @@ result<x509_ptr> sign_node(const signer& by, EVP_PKEY* key, const X509_NAME* sub
       (!has_member_mark || extend(node, from, NID_netscape_comment, member_mark)) &&
       X509_add1_ext_i2d(node, NID_subject_alt_name, names, nameless ? 1 : 0, X509V3_ADD_DEFAULT) == 1 &&
       X509_sign(node, by.key.get(), digest_for(by.key.get())) > 0;
-  if (!good) return signing_failed("making the node's certificate");
+  if (!good) return step_failed("making the node's certificate");
   return made;
 }
 
@@ -190,7 +185,7 @@ result<certificate> make_ca(const ca_request& what, const pair_files& into, std:
                     extend(ca, ca, NID_key_usage, "critical,keyCertSign,cRLSign") &&
                     extend(ca, ca, NID_subject_key_identifier, "hash") &&
                     X509_sign(ca, key.get(), digest_for(key.get())) > 0;
-  if (!good) return signing_failed("making the CA certificate");
+  if (!good) return step_failed("making the CA certificate");
   if (auto saved = save(ca, key.get(), into); !saved) return saved.error();
   return describe(ca);
 }
@@ -209,7 +204,7 @@ result<certificate> make_node(const node_request& what, const pair_files& ca, co
   const names_ptr all = names_of(names);
   const std::unique_ptr<X509_NAME, freer<X509_NAME_free>> subject(X509_NAME_new());
   if (key == nullptr || all == nullptr || subject == nullptr || !set_common_name(subject.get(), what.name))
-    return signing_failed("making the node's key");
+    return step_failed("making the node's key");
   const std::int64_t end =
       what.may_outlive_ca ? now + std::int64_t{what.days} * 86400 : end_of(*by, now, what.days);
   const auto made = sign_node(*by, key.get(), subject.get(), all.get(), what.has_member_mark, now, end);

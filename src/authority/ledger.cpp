@@ -22,7 +22,7 @@ std::string date_field(std::int64_t seconds) {
 }
 
 std::optional<std::int64_t> date_of(const std::string& text) {
-  const std::unique_ptr<ASN1_TIME, freer<ASN1_TIME_free>> time(ASN1_TIME_new());
+  const time_ptr time(ASN1_TIME_new());
   if (time == nullptr || text.empty() || ASN1_TIME_set_string(time.get(), text.c_str()) != 1) {
     ERR_clear_error();
     return std::nullopt;

@@ -20,17 +20,13 @@ result<void> copy_file(const std::string& from, const std::string& to, mode_t mo
   if (::access(to.c_str(), F_OK) == 0) return {};
   auto text = read_text(from);
   if (!text) return text.error();
-  auto made = create_file(to, *text, mode);
-  OPENSSL_cleanse(text->data(), text->size());
-  return made;
+  return create_file(to, secret_text(std::move(*text)).text, mode);
 }
 
 result<void> replace_by_copy(const std::string& from, const std::string& to, mode_t mode) {
   auto text = read_text(from);
   if (!text) return text.error();
-  auto made = replace_file(to, *text, mode);
-  OPENSSL_cleanse(text->data(), text->size());
-  return made;
+  return replace_file(to, secret_text(std::move(*text)).text, mode);
 }
 
 bool is_draft(std::string_view file_name) {

@@ -68,8 +68,4 @@ const EVP_MD* digest_for(const EVP_PKEY* key) {
   return EVP_PKEY_is_a(key, "EC") == 1 && EVP_PKEY_get_bits(key) > 256 ? EVP_sha384() : EVP_sha256();
 }
 
-error signing_failed(const std::string& step) {
-  return {errc::internal, step + " failed: OpenSSL says \"" + take_openssl_reason() + "\""};
-}
-
 }  // namespace hauberk::tls

@@ -32,7 +32,4 @@ struct signer {
 /// As strong as the signing key; nothing for kinds of keys that bring their own.
 [[nodiscard]] const EVP_MD* digest_for(const EVP_PKEY* key);
 
-/// `step` is what OpenSSL did not do; its queue has the reason.
-[[nodiscard]] error signing_failed(const std::string& step);
-
 }  // namespace hauberk::tls

@@ -27,11 +27,6 @@ std::string address_words(const ASN1_OCTET_STRING* from) {
   return base::join(groups, ":");
 }
 
-std::string octets(const ASN1_OCTET_STRING* from) {
-  if (from == nullptr) return {};
-  return hex(ASN1_STRING_get0_data(from), static_cast<std::size_t>(ASN1_STRING_length(from)));
-}
-
 std::string number_words(const ASN1_INTEGER* from) {
   BIGNUM* number = from == nullptr ? nullptr : ASN1_INTEGER_to_BN(from, nullptr);
   char* text = number == nullptr ? nullptr : BN_bn2dec(number);
@@ -82,7 +77,7 @@ crl_card card_of(X509_CRL* from) {
   for (int i = 0; i < sk_X509_REVOKED_num(all); ++i) {
     const X509_REVOKED* each = sk_X509_REVOKED_value(all, i);
     made.revoked.push_back(
-        {octets(X509_REVOKED_get0_serialNumber(each)), seconds_of(X509_REVOKED_get0_revocationDate(each))});
+        {hex(X509_REVOKED_get0_serialNumber(each)), seconds_of(X509_REVOKED_get0_revocationDate(each))});
   }
   ERR_clear_error();
   return made;

@@ -174,14 +174,11 @@ result<ssl_ctx_ptr> make_ctx(const context::state::source& by, X509_STORE* store
   const auto& [from, read, spoken, groups, on_file, list_issuers] = by;
   ssl_ctx_ptr ctx(SSL_CTX_new(method));
   HAUBERK_ASSERT(ctx != nullptr, "out of memory");
-  const auto failed = [](const std::string& step) {
-    return error(errc::internal, step + " failed: OpenSSL says \"" + take_openssl_reason() + "\"");
-  };
-  if (!set_rules(ctx.get(), store, from, looks_up)) return failed("setting up TLS");
+  if (!set_rules(ctx.get(), store, from, looks_up)) return step_failed("setting up TLS");
   const auto number = [](int version) { return version == 12 ? TLS1_2_VERSION : TLS1_3_VERSION; };
   if (SSL_CTX_set_min_proto_version(ctx.get(), number(spoken.version_min)) != 1 ||
       SSL_CTX_set_max_proto_version(ctx.get(), number(spoken.version_max)) != 1)
-    return failed("socket.ssl_min_version: setting TLS " + spoken.versions_text());
+    return step_failed("socket.ssl_min_version: setting TLS " + spoken.versions_text());
   if (!set_ciphers(ctx.get(), spoken)) {
     ERR_clear_error();
     return error(errc::bad_option, "socket.ssl_cipher: this OpenSSL (" +
@@ -189,14 +186,14 @@ result<ssl_ctx_ptr> make_ctx(const context::state::source& by, X509_STORE* store
                                        base::join(spoken.written, ":") + ": add TLS_AES_128_GCM_SHA256");
   }
   if (SSL_CTX_set1_groups_list(ctx.get(), base::join(groups, ":").c_str()) != 1) {
-    return failed("socket.ssl_groups: setting " + base::join(groups, ":"));
+    return step_failed("socket.ssl_groups: setting " + base::join(groups, ":"));
   }
   std::string signatures = base::join(spoken.signatures, ":");  // OpenSSL's macro takes no constant one
   if (SSL_CTX_set1_sigalgs_list(ctx.get(), signatures.data()) != 1)
-    return failed("socket.ssl_sigalgs: setting " + signatures);
+    return step_failed("socket.ssl_sigalgs: setting " + signatures);
   // Else a server asks clients for what the machine's openssl.cnf says.
   if (SSL_CTX_set1_client_sigalgs_list(ctx.get(), signatures.data()) != 1)
-    return failed("socket.ssl_sigalgs: setting " + signatures + " for clients");
+    return step_failed("socket.ssl_sigalgs: setting " + signatures + " for clients");
   STACK_OF(X509)* chain = sk_X509_new_null();
   for (const x509_ptr& each : read.intermediates) sk_X509_push(chain, each.get());
   const bool taken = SSL_CTX_use_cert_and_key(ctx.get(), read.own.get(), read.key.get(), chain, 1) == 1;
@@ -359,7 +356,7 @@ result<revocation_list> context::judge_list(const base::buffer& der, std::int64_
 bool context::is_revoked(const certificate& shown) const {
   BIGNUM* number = nullptr;
   if (BN_hex2bn(&number, shown.serial.c_str()) == 0) return false;
-  const std::unique_ptr<ASN1_INTEGER, freer<ASN1_INTEGER_free>> serial(BN_to_ASN1_INTEGER(number, nullptr));
+  const integer_ptr serial(BN_to_ASN1_INTEGER(number, nullptr));
   BN_free(number);
   return std::any_of(state_->revoked.begin(), state_->revoked.end(), [&](const list_in_force& one) {
     X509_REVOKED* found = nullptr;

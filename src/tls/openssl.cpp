@@ -22,6 +22,10 @@ std::string take_openssl_reason() {
   return text;
 }
 
+error step_failed(const std::string& step) {
+  return {errc::internal, step + " failed: OpenSSL says \"" + take_openssl_reason() + "\""};
+}
+
 std::string openssl_configuration() {
   char* const path = CONF_get1_default_config_file();
   std::string made = path == nullptr ? "openssl.cnf" : path;
@@ -62,7 +66,7 @@ std::string short_name(const X509_NAME* name) {
 }
 
 std::int64_t seconds_of(const ASN1_TIME* time) {
-  const std::unique_ptr<ASN1_TIME, freer<ASN1_TIME_free>> epoch(ASN1_TIME_set(nullptr, 0));
+  const time_ptr epoch(ASN1_TIME_set(nullptr, 0));
   int days = 0;
   int rest = 0;
   if (epoch == nullptr || ASN1_TIME_diff(&days, &rest, epoch.get(), time) != 1) {
@@ -73,7 +77,7 @@ std::int64_t seconds_of(const ASN1_TIME* time) {
 }
 
 std::int64_t clock_seconds() {
-  const std::unique_ptr<ASN1_TIME, freer<ASN1_TIME_free>> now(X509_gmtime_adj(nullptr, 0));
+  const time_ptr now(X509_gmtime_adj(nullptr, 0));
   return now == nullptr ? 0 : seconds_of(now.get());
 }
 
@@ -84,6 +88,10 @@ std::string date_text(std::int64_t seconds) {
 
 std::string hex(const unsigned char* bytes, std::size_t count) {
   return base::hex(std::as_bytes(std::span(bytes, count)));
+}
+
+std::string hex(const ASN1_INTEGER* serial) {
+  return hex(ASN1_STRING_get0_data(serial), static_cast<std::size_t>(ASN1_STRING_length(serial)));
 }
 
 std::string sha256(std::string_view bytes) {

@@ -26,6 +26,8 @@ struct freer {
 };
 
 using bio_ptr = std::unique_ptr<BIO, freer<BIO_free>>;
+using integer_ptr = std::unique_ptr<ASN1_INTEGER, freer<ASN1_INTEGER_free>>;
+using time_ptr = std::unique_ptr<ASN1_TIME, freer<ASN1_TIME_free>>;
 using key_ptr = std::unique_ptr<EVP_PKEY, freer<EVP_PKEY_free>>;
 using x509_ptr = std::unique_ptr<X509, freer<X509_free>>;
 using x509_store_ptr = std::unique_ptr<X509_STORE, freer<X509_STORE_free>>;
@@ -34,6 +36,8 @@ using ssl_ptr = std::unique_ptr<SSL, freer<SSL_free>>;
 
 /// The oldest reason in OpenSSL's error queue in words, and an empty queue behind it.
 [[nodiscard]] std::string take_openssl_reason();
+/// `step` is what OpenSSL did not do; its queue has the reason.
+[[nodiscard]] error step_failed(const std::string& step);
 
 /// The file with this machine's rules for all programs that use OpenSSL.
 [[nodiscard]] std::string openssl_configuration();
@@ -53,6 +57,7 @@ using ssl_ptr = std::unique_ptr<SSL, freer<SSL_free>>;
 [[nodiscard]] std::string date_text(std::int64_t seconds);
 
 [[nodiscard]] std::string hex(const unsigned char* bytes, std::size_t count);
+[[nodiscard]] std::string hex(const ASN1_INTEGER* serial);
 /// The 32 bytes themselves.
 [[nodiscard]] std::string sha256(std::string_view bytes);
 

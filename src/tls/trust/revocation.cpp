@@ -140,7 +140,7 @@ bool begins_soon(const X509_CRL* list, X509_STORE_CTX* about) {
   X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(about);
   const bool has_own = (X509_VERIFY_PARAM_get_flags(rules) & X509_V_FLAG_USE_CHECK_TIME) != 0;
   std::time_t own = X509_VERIFY_PARAM_get_time(rules);
-  const std::unique_ptr<ASN1_TIME, freer<ASN1_TIME_free>> soonest(
+  const time_ptr soonest(
       ASN1_TIME_set(nullptr, seconds_of(X509_CRL_get0_lastUpdate(list)) - clock_tolerance));
   return soonest != nullptr && X509_cmp_time(soonest.get(), has_own ? &own : nullptr) < 0;
 }

@@ -98,8 +98,7 @@ certificate describe(const X509* from) {
   made.subject = name_text(X509_get_subject_name(from));
   made.issuer = name_text(X509_get_issuer_name(from));
   made.names = names_of(from);
-  const ASN1_INTEGER* serial = X509_get0_serialNumber(from);
-  made.serial = hex(ASN1_STRING_get0_data(serial), static_cast<std::size_t>(ASN1_STRING_length(serial)));
+  made.serial = hex(X509_get0_serialNumber(from));
   made.fingerprint = fingerprint_of(from);
   made.not_before = seconds_of(X509_get0_notBefore(from));
   made.not_after = seconds_of(X509_get0_notAfter(from));
