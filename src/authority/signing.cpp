@@ -3,6 +3,8 @@
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
+#include "tls/trust/validity.hpp"
+
 namespace hauberk::tls {
 
 result<secret_text> read_passphrase(const std::string& path) {
@@ -57,7 +59,7 @@ result<signer> read_signer(const pair_files& ca, std::int64_t now) {
   }
   const std::int64_t end = seconds_of(X509_get0_notAfter(certificate->get()));
   if (end <= now) {
-    return error(errc::bad_certificate, ca.cert + ": the authority expired on " + date_text(end) +
+    return error(errc::bad_certificate, ca.cert + ": the authority expired on " + date_words(end) +
                                             ": make a new one (hauberk certs rotate-ca begin)");
   }
   return signer{std::move(*certificate), std::move(*key)};

@@ -257,7 +257,7 @@ class examination {
     }
     examine_unused();
     if (first->is.not_after > now_)
-      add(good("forecast", "this node can join until " + date_text(first->is.not_after) + ": then " +
+      add(good("forecast", "this node can join until " + date_words(first->is.not_after) + ": then " +
                                first->is.subject + " expires, in " + span_words(first->is.not_after - now_)));
   }
 
@@ -348,15 +348,15 @@ class examination {
     if (!own_.empty()) {
       if (const auto* found = find_revoked(list, own_.front()))
         return add({grade::bad, "crl", "a certificate that is not revoked",
-                    own_.front().is.subject + " is, since " + date_text(found->when),
+                    own_.front().is.subject + " is, since " + date_words(found->when),
                     "get a new one with `hauberk certs renew`",
                     "this node's certificate " + own_.front().is.subject + " was revoked on " +
-                        date_text(found->when)});
+                        date_words(found->when)});
     }
     if (list.this_update > now_ + clock_tolerance)
-      return add({late, "crl", whose + " to be of the past", date_text(list.this_update),
+      return add({late, "crl", whose + " to be of the past", date_words(list.this_update),
                   "check the clocks here and at the CA",
-                  in_full + " has a date in the future, " + date_text(list.this_update)});
+                  in_full + " has a date in the future, " + date_words(list.this_update)});
     const std::int64_t left = list.next_update - now_;
     if (list.next_update != 0 && left < soon_days * day)
       return add({left < 0 ? late : grade::warning, "crl", whose + " to be fresh",
@@ -364,7 +364,7 @@ class examination {
                   "make the next one with `hauberk certs revoke`, without a name",
                   in_full + (left < 0 ? " expired " + span_words(-left) + " ago"
                                       : " expires in " + span_words(left))});
-    add(good("crl", whose + " of " + date_text(list.this_update) + " revokes " +
+    add(good("crl", whose + " of " + date_words(list.this_update) + " revokes " +
                         std::to_string(list.revoked.size()) +
                         (list.next_update == 0 ? "" : "; the next is due in " + span_words(left))));
   }
@@ -446,17 +446,18 @@ finding examine_dates(const std::string& whose, const certificate& of, std::int6
   };
   if (now < of.not_before)
     return fault(grade::bad, " is ",
-                 "not valid before " + date_text(of.not_before) + ", in " + span_words(of.not_before - now),
-                 "check the clock here (it says " + date_text(now) + "), or wait");
+                 "not valid before " + date_words(of.not_before) + ", in " + span_words(of.not_before - now),
+                 "check the clock here (it says " + date_words(now) + "), or wait");
   const std::int64_t left = of.not_after - now;
   if (left <= 0)
-    return fault(grade::bad, " ", "expired on " + date_text(of.not_after) + ", " + span_words(-left) + " ago",
+    return fault(grade::bad, " ",
+                 "expired on " + date_words(of.not_after) + ", " + span_words(-left) + " ago",
                  "renew it with `hauberk certs renew`");
   if (left < ahead.back())
     return fault(
-        grade::warning, " ", "expires on " + date_text(of.not_after) + ", in " + span_words(left),
+        grade::warning, " ", "expires on " + date_words(of.not_after) + ", in " + span_words(left),
         left < ahead[1] ? "renew it now with `hauberk certs renew`" : "renew it with `hauberk certs renew`");
-  return good("dates", whose + " is valid until " + date_text(of.not_after) + ", for " + span_words(left));
+  return good("dates", whose + " is valid until " + date_words(of.not_after) + ", for " + span_words(left));
 }
 
 std::vector<finding> examine(const settings& from, const std::string& name, std::int64_t now) {

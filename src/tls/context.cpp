@@ -18,6 +18,7 @@
 #include "tls/rehearsal.hpp"
 #include "tls/trust/anchors.hpp"
 #include "tls/trust/revocation.hpp"
+#include "tls/trust/validity.hpp"
 #include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
@@ -41,14 +42,14 @@ error unusable(const settings& from, const std::string& what, std::error_code wh
 }
 
 result<void> check_dates(const settings& from, const certificate& own, std::int64_t now) {
-  const std::string today = " (it is " + date_text(now) + " here)";
+  const std::string today = " (it is " + date_words(now) + " here)";
   if (now > own.not_after) {
-    return unusable(from, "certificate " + own.subject + " expired on " + date_text(own.not_after) + today +
+    return unusable(from, "certificate " + own.subject + " expired on " + date_words(own.not_after) + today +
                               ": renew it");
   }
   if (now < own.not_before) {
-    return unusable(from, "certificate " + own.subject + " is not valid before " + date_text(own.not_before) +
-                              today + ": check the clock, or wait");
+    return unusable(from, "certificate " + own.subject + " is not valid before " +
+                              date_words(own.not_before) + today + ": check the clock, or wait");
   }
   return {};
 }
@@ -371,7 +372,7 @@ bool context::has_local_list() const {
 
 std::string summary(const certificate& of) {
   return "certificate " + of.subject + " (" + (of.names.empty() ? "no names" : base::join(of.names, ", ")) +
-         "), serial " + of.serial + ", valid until " + date_text(of.not_after);
+         "), serial " + of.serial + ", valid until " + date_words(of.not_after);
 }
 
 const certificate& context::own() const { return state_->own; }

@@ -81,11 +81,6 @@ std::int64_t clock_seconds() {
   return now == nullptr ? 0 : seconds_of(now.get());
 }
 
-std::string date_text(std::int64_t seconds) {
-  const std::string date = base::utc_text(seconds, "%Y-%m-%d %H:%M:%S UTC");
-  return date.empty() ? fmt::format("{} s since 1970", seconds) : date;
-}
-
 std::string hex(const unsigned char* bytes, std::size_t count) {
   return base::hex(std::as_bytes(std::span(bytes, count)));
 }

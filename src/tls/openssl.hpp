@@ -53,8 +53,6 @@ using ssl_ptr = std::unique_ptr<SSL, freer<SSL_free>>;
 [[nodiscard]] std::int64_t seconds_of(const ASN1_TIME* time);
 /// Now, by the clock that OpenSSL judges certificates by: seconds since 1970 (UTC).
 [[nodiscard]] std::int64_t clock_seconds();
-/// "2026-11-21 18:42:18 UTC".
-[[nodiscard]] std::string date_text(std::int64_t seconds);
 
 [[nodiscard]] std::string hex(const unsigned char* bytes, std::size_t count);
 [[nodiscard]] std::string hex(const ASN1_INTEGER* serial);

@@ -6,6 +6,7 @@
 
 #include "tls/diagnosis/words.hpp"
 #include "tls/openssl.hpp"
+#include "tls/trust/validity.hpp"
 #include "tls/trust/verify.hpp"
 
 namespace hauberk::tls {
@@ -40,7 +41,7 @@ constexpr std::array<alert_name, 15> others{{
 }};
 
 std::string validity(const certificate& of) {
-  return "valid from " + date_text(of.not_before) + " until " + date_text(of.not_after);
+  return "valid from " + date_words(of.not_before) + " until " + date_words(of.not_after);
 }
 
 /// The last certificate that we send: an anchor of the peer's has to be its issuer.
@@ -72,9 +73,9 @@ std::string expired(const context::state& ours) {
     if (one.subject == top_of(ours).issuer) all.push_back(&one);
   for (const certificate* one : all) {
     if (now > one->not_after)
-      return "certificate expired: " + one->subject + " did, on " + date_text(one->not_after) + ": renew it";
+      return "certificate expired: " + one->subject + " did, on " + date_words(one->not_after) + ": renew it";
   }
-  return "certificate expired, or not valid yet, by its clock. By ours it is " + date_text(now) + ", and " +
+  return "certificate expired, or not valid yet, by its clock. By ours it is " + date_words(now) + ", and " +
          ours.own.subject + " is " + validity(ours.own) +
          ": compare the clocks of the two nodes, and look whether the CA certificate there has expired";
 }

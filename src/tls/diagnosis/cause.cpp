@@ -7,6 +7,7 @@
 #include <array>
 
 #include "tls/context.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tls {
 namespace {
@@ -154,18 +155,18 @@ class cause {
 
   // ---- the other kinds ----
 
-  [[nodiscard]] std::string date_words() const {
+  [[nodiscard]] std::string validity_words() const {
     const X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(about_);
     const bool has_time = (X509_VERIFY_PARAM_get_flags(const_cast<X509_VERIFY_PARAM*>(rules)) &
                            X509_V_FLAG_USE_CHECK_TIME) != 0;
     const std::string today =
-        " (it is " + date_text(has_time ? std::int64_t{X509_VERIFY_PARAM_get_time(rules)} : clock_seconds()) +
-        " here)";
+        " (it is " +
+        date_words(has_time ? std::int64_t{X509_VERIFY_PARAM_get_time(rules)} : clock_seconds()) + " here)";
     const bool is_ours = in_.is_own || is_anchor_;
     if (code_ == X509_V_ERR_CERT_HAS_EXPIRED)
-      return which() + " expired on " + date_text(seconds_of(X509_get0_notAfter(at_))) + today +
+      return which() + " expired on " + date_words(seconds_of(X509_get0_notAfter(at_))) + today +
              ": renew it" + its_place() + (is_ours ? "" : ", or correct the clock that is wrong");
-    return which() + " is not valid before " + date_text(seconds_of(X509_get0_notBefore(at_))) + today +
+    return which() + " is not valid before " + date_words(seconds_of(X509_get0_notBefore(at_))) + today +
            ": " +
            (is_ours ? "check the clock, or wait"
                     : "the clocks of the two nodes differ; correct the wrong one");
@@ -219,7 +220,7 @@ class cause {
       return which() + " with issuer " + issuer_ + " does not chain to our trust anchor " + in_.anchors +
              said + ": " + no_way_words();
     if (at_ != nullptr && (code_ == X509_V_ERR_CERT_HAS_EXPIRED || code_ == X509_V_ERR_CERT_NOT_YET_VALID))
-      return date_words();
+      return validity_words();
     if (const std::string words = list_words(); !words.empty())
       return which() + " with issuer " + issuer_ + " " + words + said;
     const std::string whose = which() + its_place();

@@ -7,6 +7,7 @@
 #include "tls/files/pem_blocks.hpp"
 #include "tls/files/pem_file.hpp"
 #include "tls/trust/told_list.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tls {
 namespace {
@@ -26,11 +27,11 @@ std::string decimal(const std::string& number) {
 }  // namespace
 
 std::string list_words(const base::list_id& of) {
-  return of.number.empty() ? "of " + date_text(of.this_update) : "number " + decimal(of.number);
+  return of.number.empty() ? "of " + date_words(of.this_update) : "number " + decimal(of.number);
 }
 
 std::string list_words(const revocation_list& of) {
-  return list_words(of.id) + " of " + of.issuer + " (" + date_text(of.id.this_update) + ", revokes " +
+  return list_words(of.id) + " of " + of.issuer + " (" + date_words(of.id.this_update) + ", revokes " +
          std::to_string(of.revoked) + ")";
 }
 

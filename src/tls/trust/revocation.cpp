@@ -9,6 +9,7 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
+#include "tls/trust/validity.hpp"
 
 namespace hauberk::tls {
 namespace {
@@ -56,10 +57,10 @@ result<void> check_dates(const list_in_force& one, const reading& about) {
   std::string what = "the revocation list of " + short_name(X509_CRL_get_issuer(list)) +
                      (one.is_on_file ? "" : ", which came from peers (node.state_dir keeps it),");
   if (begin > about.now + clock_tolerance) {
-    what += " is from the future, " + date_text(begin) + " (it is " + date_text(about.now) +
+    what += " is from the future, " + date_words(begin) + " (it is " + date_words(about.now) +
             " here): check the clocks";
   } else if (until != nullptr && seconds_of(until) < about.now) {
-    what += " is out of date since " + date_text(seconds_of(until)) + ": get a new one";
+    what += " is out of date since " + date_words(seconds_of(until)) + ": get a new one";
   } else {
     return {};
   }

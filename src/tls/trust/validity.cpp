@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/format.hpp"
 #include "tls/files/pem_file.hpp"
 
 namespace hauberk::tls {
@@ -40,6 +41,9 @@ std::string span_words(std::int64_t seconds) {
   return seconds >= 120 ? words(seconds / 60, "minute") : words(seconds, "second");
 }
 
-std::string date_words(std::int64_t seconds) { return date_text(seconds); }
+std::string date_words(std::int64_t seconds) {
+  const std::string date = base::utc_text(seconds, "%Y-%m-%d %H:%M:%S UTC");
+  return date.empty() ? fmt::format("{} s since 1970", seconds) : date;
+}
 
 }  // namespace hauberk::tls
