@@ -11,11 +11,6 @@ namespace {
 
 using lists_t = std::vector<tls::revocation_list>;
 
-const tls::revocation_list* of_issuer(const lists_t& all, const std::string& issuer) {
-  const auto at = std::ranges::find(all, issuer, [](const auto& one) { return one.id.issuer; });
-  return at == all.end() ? nullptr : &*at;
-}
-
 /// What peers have told and is nowhere else here, with `one` in the place of what its CA signed before.
 bool fits(const lists_t& all, const tls::revocation_list& one) {
   std::size_t count = 1, bytes = one.der.size();
@@ -53,7 +48,7 @@ lists_t guard::lists() const {
   lists_t all;
   for (const protection_ptr& each : both().encrypted())
     for (const tls::revocation_list& one : each->security->lists())
-      if (of_issuer(all, one.id.issuer) == nullptr) all.push_back(one);
+      if (tls::find_list(all, one.id.issuer) == nullptr) all.push_back(one);
   return all;
 }
 
@@ -142,7 +137,7 @@ guard::judged_list guard::learn(const base::buffer& list, const std::string& tel
   }
   if (!good) return made;
   const lists_t known = lists();
-  const tls::revocation_list* const before = of_issuer(known, good->id.issuer);
+  const tls::revocation_list* const before = tls::find_list(known, good->id.issuer);
   made = {judgement::known, good->id, {}, 0};
   if (before != nullptr && !is_newer(good->id, before->id)) return made;
   if (!fits(known, *good)) {

@@ -17,11 +17,6 @@ error refused(std::string text) { return {errc::refused, std::move(text)}; }
 
 }  // namespace
 
-const tls::revocation_list* list_spread::own(const std::string& issuer) const {
-  const auto at = std::ranges::find(in_force_, issuer, [](const auto& one) { return one.id.issuer; });
-  return at == in_force_.end() ? nullptr : &*at;
-}
-
 mesh::lists list_spread::in_force() const {
   mesh::lists made;
   for (const tls::revocation_list& one : in_force_)
@@ -62,7 +57,7 @@ void list_spread::handle_lists(base::time_point now, net::connection_id id, cons
 void list_spread::handle_request(base::time_point now, net::connection_id id,
                                  const mesh::list_request& wanted) {
   const auto at = links_.find(id);
-  const tls::revocation_list* const has = own(wanted.issuer);
+  const tls::revocation_list* const has = tls::find_list(in_force_, wanted.issuer);
   if (at == links_.end() || has == nullptr || !has->may_be_told()) return;
   if (has->der.size() > 1024 * 1024 && !wanted.takes_long) return;
   given& sent = at->second.sent[wanted.issuer];  // bounded: by the issuers that we have lists of
@@ -139,7 +134,7 @@ void list_spread::handle_time(base::time_point now) {
 
 bool list_spread::is_wanted(base::time_point now, const link& from, const base::list_id& one) const {
   if (!takes_ || !takes_(one.issuer)) return false;
-  const tls::revocation_list* const has = own(one.issuer);
+  const tls::revocation_list* const has = tls::find_list(in_force_, one.issuer);
   if (has != nullptr && !is_newer(one, has->id)) return false;
   const auto is_later = [&](const auto& all, const std::string& key) {
     const auto at = all.find(key);

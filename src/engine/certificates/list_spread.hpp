@@ -82,7 +82,6 @@ class list_spread {
     std::map<std::string, base::time_point> declined{};  ///< by digest: not asked for before
     unsigned strays = 0;
   };
-  [[nodiscard]] const tls::revocation_list* own(const std::string& issuer) const;
   [[nodiscard]] mesh::lists in_force() const;
   [[nodiscard]] bool is_wanted(base::time_point now, const link& from, const base::list_id& one) const;
   void ask(base::time_point now, net::connection_id id, link& from);

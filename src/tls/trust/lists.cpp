@@ -26,6 +26,12 @@ std::string decimal(const std::string& number) {
 
 }  // namespace
 
+const revocation_list* find_list(const std::vector<revocation_list>& all, const std::string& issuer) {
+  for (const revocation_list& one : all)
+    if (one.id.issuer == issuer) return &one;
+  return nullptr;
+}
+
 std::string list_words(const base::list_id& of) {
   return of.number.empty() ? "of " + date_words(of.this_update) : "number " + decimal(of.number);
 }

@@ -24,6 +24,9 @@ struct revocation_list {
   [[nodiscard]] bool may_be_told() const { return !der.empty(); }
 };
 
+[[nodiscard]] const revocation_list* find_list(const std::vector<revocation_list>& all,
+                                               const std::string& issuer);
+
 /// "number 7", "of 2026-11-22 10:00:00 UTC" for one without a number.
 [[nodiscard]] std::string list_words(const base::list_id& of);
 /// The same, with the issuer and how many it revokes.

@@ -1,6 +1,5 @@
 #include "tool/doctor/visit.hpp"
 
-#include <algorithm>
 #include <ctime>
 #include <span>
 #include <variant>
@@ -132,21 +131,19 @@ class visiting {
   /// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
   void judge_lists(const std::vector<base::list_id>& theirs) {
     if (!who_.security) return;
-    const auto& ours = who_.security->lists();
     for (const base::list_id& one : theirs) {
       const std::string* const issuer = who_.security->list_issuer(one.issuer);
       if (issuer == nullptr) continue;
-      const auto same = [&](const tls::revocation_list& each) { return each.id.issuer == one.issuer; };
-      const auto own = std::find_if(ours.begin(), ours.end(), same);
+      const tls::revocation_list* const own = tls::find_list(who_.security->lists(), one.issuer);
       const std::string what = "the revocation list of " + *issuer;
-      if (own != ours.end() && own->id == one) {
+      if (own != nullptr && own->id == one) {
         add(tls::good("crl", what + " here is the group's, " + tls::list_words(one)));
-      } else if (own == ours.end() || is_newer(one, own->id)) {
+      } else if (own == nullptr || is_newer(one, own->id)) {
         add({grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
-             own == ours.end() ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
+             own == nullptr ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
              "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
              fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
-                         own == ours.end() ? "none" : "only " + tls::list_words(own->id))});
+                         own == nullptr ? "none" : "only " + tls::list_words(own->id))});
       } else {
         add({grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
              "the group has " + tls::list_words(one),
