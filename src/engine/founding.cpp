@@ -36,13 +36,8 @@ void founding::note_dial(std::uint64_t dial, const std::string& address) {
   if (machine_) machine_->handle_dial(dial, address);
 }
 
-void founding::note_up(std::uint64_t dial) {
-  if (machine_) machine_->handle_dial_up(dial);
-}
-
-void founding::note_failed(std::uint64_t dial, bool is_refused) {
-  using enum startup::silence;
-  if (machine_) machine_->handle_dial_failed(dial, is_refused ? nobody_listens : unknown);
+void founding::note_dial_end(std::uint64_t dial, bool is_certain) {
+  if (machine_) machine_->handle_dial_end(dial, is_certain);
 }
 
 // The mesh dials that address again within `retry_max`.

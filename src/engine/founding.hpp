@@ -29,9 +29,8 @@ class founding : engine_part {
   // What the addresses answer.
 
   void note_dial(std::uint64_t dial, const std::string& address);
-  void note_up(std::uint64_t dial);
-  /// `is_refused`: what is at that address, if anything, is no node of this group.
-  void note_failed(std::uint64_t dial, bool is_refused);
+  /// See `startup::machine::handle_dial_end`.
+  void note_dial_end(std::uint64_t dial, bool is_certain);
   /// A refusal was for the policy, and came from a member of a group with a quorum.
   void note_unlinked_group();
   /// This node has refused a peer that it does not know.

@@ -155,7 +155,7 @@ void core::handle(link_up& one) {
   if (strand_.is_out)
     return strand_.transport->close(one.id,
                                     error(errc::closed, "node " + settings_.name + " has left the group"));
-  if (one.dialled) founding_.note_up(streams::token_of(one.id));
+  if (one.dialled) founding_.note_dial_end(streams::token_of(one.id), true);
   roster_.add(one.peer.peer, one.remote, one.peer.certificate);
   matrix_.add(one.id, told_of(one.peer), one.peer.certificate);
   if (one.peer.certificate)
@@ -277,7 +277,7 @@ void core::handle_down(net::connection_id id, std::uint64_t dial, const link::do
   if (!is_dialled) return;
   if (!end.secret_digest.empty()) roster_.expect(strand_.now, end.secret_digest);
   if (end.told.is_member) founding_.note_unlinked_group();
-  founding_.note_failed(dial, end.why.code != errc::bad_certificate);
+  founding_.note_dial_end(dial, end.why.code != errc::bad_certificate);
   strand_.mesh->handle_dial_failed(strand_.now, dial, mesh::failure::rejected, end.why.text);
 }
 
@@ -285,7 +285,7 @@ void core::handle_dial_failed(std::uint64_t dial, net::dial_failure why, const s
   if (strand_.is_out) return;
   has_new_troubles_ = true;
   ++numbers_.count.dials_failed;
-  founding_.note_failed(dial, why == net::dial_failure::refused);
+  founding_.note_dial_end(dial, why == net::dial_failure::refused);
   strand_.mesh->handle_dial_failed(strand_.now, dial, why, text);
 }
 

@@ -65,14 +65,10 @@ void machine::handle_dial(std::uint64_t dial, const std::string& address) {
   if (stage_ == stage::asking) probe_.handle_dial(dial, address);
 }
 
-void machine::handle_dial_up(std::uint64_t dial) {
-  if (stage_ == stage::asking) probe_.handle_dial_end(dial);
-}
-
-void machine::handle_dial_failed(std::uint64_t dial, silence why) {
+void machine::handle_dial_end(std::uint64_t dial, bool is_certain) {
   if (stage_ != stage::asking) return;
   // Only the peers can stop a node that overrides its files, so it waits for each that may run.
-  if (why == silence::nobody_listens || !overrides_files(of_)) probe_.handle_dial_end(dial);
+  if (is_certain || !overrides_files(of_)) probe_.handle_dial_end(dial);
 }
 
 void machine::handle_link(const uuid& process, const std::string& name, base::time_point now) {

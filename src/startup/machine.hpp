@@ -13,19 +13,14 @@
 
 namespace hauberk::startup {
 
-/// Why a dial has brought no link.
-enum class silence : std::uint8_t {
-  nobody_listens,  ///< or a node that will never be of this group
-  unknown,         ///< no answer, or a certificate of another CA: a member may run there
-};
-
 class machine {
  public:
   machine(facts of, base::time_point now);
 
   void handle_dial(std::uint64_t dial, const std::string& address);
-  void handle_dial_up(std::uint64_t dial);
-  void handle_dial_failed(std::uint64_t dial, silence why);
+  /// `is_certain`: it has brought a link, or nobody listens, or a node that will never be of this group.
+  /// After no answer, or a certificate of another CA, a member may run there.
+  void handle_dial_end(std::uint64_t dial, bool is_certain);
   /// A peer is in a group, and has refused the link for its policy.
   void handle_unlinked_group() { has_heard_unlinked_group_ = true; }
   void handle_link(const uuid& process, const std::string& name, base::time_point now);
