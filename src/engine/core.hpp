@@ -99,7 +99,7 @@ class core : private net::handler {
   [[nodiscard]] startup::file_facts facts_of_file() const;
   [[nodiscard]] startup::facts facts_of_start(const std::optional<recovered_position>& on_file) const;
   /// Before this node begins a new history. Returns the last position that was delivered.
-  position_t deliver_own_file(position_t after, position_t upto);
+  position_t deliver_own_file(position_t upto);
 
   // The strand: one run of it (run.cpp).
   void begin(const std::optional<recovered_position>& on_file);

@@ -9,9 +9,9 @@
 
 namespace hauberk::engine {
 
-void founding::begin(startup::facts of, bool is_keeper, std::function<position_t()> deliver_file) {
+void founding::begin(startup::facts of, std::function<position_t()> deliver_file) {
   constexpr base::duration first_tells_after = std::chrono::seconds(5);
-  is_keeper_ = is_keeper;
+  is_keeper_ = of.is_keeper();
   on_file_ = of.on_file;
   deliver_file_ = std::move(deliver_file);
   machine_.emplace(std::move(of), strand_.now);

@@ -16,7 +16,7 @@ class founding : engine_part {
   using engine_part::engine_part;
 
   /// `deliver_file` gives the application all up to `facts::on_file`, and returns how far it came.
-  void begin(startup::facts of, bool is_keeper, std::function<position_t()> deliver_file);
+  void begin(startup::facts of, std::function<position_t()> deliver_file);
   /// This node leaves, perhaps before it has begun.
   void stop();
   void handle_time();

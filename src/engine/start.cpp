@@ -314,7 +314,8 @@ startup::facts core::facts_of_start(const std::optional<recovered_position>& on_
 }
 
 // The replica has not begun, and begins behind these entries.
-position_t core::deliver_own_file(position_t after, position_t upto) {
+position_t core::deliver_own_file(position_t upto) {
+  position_t after = settings_.recovered.value_or(recovered_position{}).position;
   const auto take = [this](auto& one) { deliver(one); };
   const auto done = read_own(past_.own, after + 1, upto, [&](const replica::past& record) {
     each_event(record, after + 1, take, take);
@@ -333,12 +334,9 @@ void core::begin(const std::optional<recovered_position>& on_file) {
   anchors_.want(false);
   if (settings_.is_restored && !settings_.bootstraps() && !settings_.is_guest && !settings_.copied_in)
     settings_.log(base::level::warning, founding_.words_for({startup::cause::restored_without_bootstrap}));
+  const position_t file_end = on_file.value_or(recovered_position{}).position;
   if (!settings_.is_guest || settings_.stands_in)
-    founding_.begin(facts_of_start(on_file), past_.own.kept().is_of_keeper(),
-                    [this, end = on_file.value_or(recovered_position{}).position] {
-                      return deliver_own_file(settings_.recovered.value_or(recovered_position{}).position,
-                                              end);
-                    });
+    founding_.begin(facts_of_start(on_file), std::bind_front(&core::deliver_own_file, this, file_end));
   run();
 }
 
