@@ -218,10 +218,8 @@ std::string_view assembly::told_by() const {
 }
 
 std::vector<assembly::one> assembly::present() const {
-  std::vector<one> made;
-  for (const one& c : all_) {
-    if (is_needed(c)) made.push_back(c);
-  }
+  std::vector<one> made = all_;
+  std::erase_if(made, [this](const one& c) { return !is_needed(c); });
   return made;
 }
 

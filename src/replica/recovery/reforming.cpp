@@ -193,15 +193,6 @@ bool reforming::has_only_more_views(const peer& p, const view& base) const {
          left->upto.position <= recovered_of(base);
 }
 
-// A node that finds its own name among those who left has a copy of the last one's folder, and that one may
-// have gone on.
-std::vector<std::string> reforming::witnesses_of(const view& last) const {
-  std::vector<std::string> names = claims_.mine().known.departed();
-  const bool has_folder_of_other = std::ranges::count(names, my_.identity.name) != 0;
-  if (has_folder_of_other) names.push_back(last.members.front().name);
-  return names;
-}
-
 // With all the nodes that the view needs.
 std::string reforming::obstacle(const assembly& those) const {
   if (!those.missing_data().empty()) return those.missing_data() + last_resort_at(my_);
@@ -213,7 +204,12 @@ std::string reforming::obstacle(const assembly& those) const {
   // Its folder may be a backup, from which the group has gone on since. Only the others can tell.
   const bool is_unchecked = my_.identity.has_left_last && my_.is_joiner() && my_.self.number == 1 &&
                             those.base()->members.size() == 1 && those.founder() == my_.self.process;
-  const std::string names = is_unchecked ? those.absent(witnesses_of(*those.base())) : "";
+  if (!is_unchecked) return {};
+  // A node that finds its own name among those who left has a copy of the last one's folder, and that one may
+  // have gone on.
+  std::vector<std::string> witnesses = claims_.mine().known.departed();
+  if (contains(witnesses, my_.identity.name)) witnesses.push_back(those.base()->members.front().name);
+  const std::string names = those.absent(witnesses);
   if (names.empty()) return {};
   return "this node was the last to stop, and these are not back yet: " + names + way_without_others(my_);
 }

@@ -55,8 +55,6 @@ class reforming : private basic_part {
   [[nodiscard]] bool waits_for_newer_state(const reform_plan& plan);
   [[nodiscard]] bool is_agreed(const reform_plan& plan);
   [[nodiscard]] bool has_only_more_views(const peer& p, const view& base) const;
-  /// Who can tell whether the group has gone on since this node stopped as the only member of `last`.
-  [[nodiscard]] std::vector<std::string> witnesses_of(const view& last) const;
   /// For people; empty if there is none.
   [[nodiscard]] std::string obstacle(const assembly& those) const;
   [[nodiscard]] std::string obstacle_to_founding(const assembly& those) const;
