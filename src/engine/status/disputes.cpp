@@ -19,10 +19,10 @@ std::string told(const mesh::told_link& what) {
 
 std::string lasted() { return std::to_string(disputes::patience / std::chrono::seconds(1)) + " s: "; }
 
-std::string disputed_words(const replica::view& in, const link_cell& one, const link_cell& back) {
+std::string disputed_words(const replica::view& in, const link_cell& one) {
   const std::string &from = in.members[one.from].name, &to = in.members[one.to].name;
   return "the link between " + from + " and " + to + " is disputed for " + lasted() + from + " says " +
-         told(*one.is) + "; " + to + " says " + told(*back.is) +
+         told(*one.is) + "; " + to + " says " + told(*one.back) +
          "; one of them is mistaken or lies: compare `hauberk links` at both with their logs";
 }
 
@@ -36,24 +36,18 @@ std::string missing_words(const replica::view& in, const link_cell& one, std::si
          "repaired, evict one of them";
 }
 
-/// The cells of `size` members, as `cells_of` has them.
-struct table {
-  const std::vector<link_cell>& cells;
-  std::size_t size;
+bool is_linked(const link_cell& cell) { return cell.is != nullptr || cell.back != nullptr; }
 
-  [[nodiscard]] const link_cell& at(std::size_t from, std::size_t to) const {
-    return cells[from * (size - 1) + to - (to > from ? 1 : 0)];
-  }
-  [[nodiscard]] bool is_linked(std::size_t one, std::size_t other) const {
-    return at(one, other).is != nullptr || at(other, one).is != nullptr;
-  }
-  /// Who has links with both; nothing: they do not go on together.
-  [[nodiscard]] std::optional<std::size_t> between(std::size_t one, std::size_t other) const {
-    for (std::size_t i = 0; i < size; ++i)
-      if (i != one && i != other && is_linked(one, i) && is_linked(i, other)) return i;
-    return std::nullopt;
-  }
-};
+/// Who has links with both ends of `gap`; nothing: they do not go on together.
+std::optional<std::size_t> member_between(const link_cell& gap, const std::vector<link_cell>& cells,
+                                          std::size_t size) {
+  const auto are_linked = [&](std::size_t from, std::size_t to) {
+    return is_linked(cells[from * (size - 1) + to - (to > from ? 1 : 0)]);
+  };
+  for (std::size_t i = 0; i < size; ++i)
+    if (i != gap.from && i != gap.to && are_linked(gap.from, i) && are_linked(i, gap.to)) return i;
+  return std::nullopt;
+}
 
 }  // namespace
 
@@ -67,13 +61,12 @@ std::vector<std::string> disputes::check(base::time_point now, const link_knowle
   std::vector<uuid> among;
   for (const replica::member& one : members->members) among.push_back(one.seat.process);
   const std::vector<link_cell> cells = cells_of(*known, among);
-  const table all{cells, among.size()};
   std::map<pair_of_ends, dispute> still;
   std::vector<std::string> lines;
   for (const link_cell& one : cells) {
     if (one.from > one.to) continue;
     const bool is_disputed = one.how == agreement::disputed;
-    const auto middle = all.is_linked(one.from, one.to) ? std::nullopt : all.between(one.from, one.to);
+    const auto middle = is_linked(one) ? std::nullopt : member_between(one, cells, among.size());
     if (!is_disputed && !middle) continue;
     const pair_of_ends key = std::minmax(among[one.from], among[one.to]);
     const auto before = open_.find(key);
@@ -81,8 +74,7 @@ std::vector<std::string> disputes::check(base::time_point now, const link_knowle
     dispute& is = still[key] = goes_on ? before->second : dispute{now, one.how};
     if (!is.is_told && now - is.since >= patience) {
       is.is_told = true;
-      lines.push_back(is_disputed ? disputed_words(*members, one, all.at(one.to, one.from))
-                                  : missing_words(*members, one, *middle));
+      lines.push_back(is_disputed ? disputed_words(*members, one) : missing_words(*members, one, *middle));
     }
     if (!is.is_told) next_ = std::min(next_, is.since + patience);
   }

@@ -31,12 +31,12 @@ std::vector<link_cell> cells_of(const link_knowledge& from, const std::vector<uu
   for (std::size_t i = 0; i < among.size(); ++i) {
     for (std::size_t j = 0; j < among.size(); ++j) {
       if (i == j) continue;
-      link_cell& cell = made.emplace_back(link_cell{i, j, told_of(from, among[i], among[j])});
-      if (cell.is == nullptr) continue;
-      const mesh::told_link* back = told_of(from, among[j], among[i]);
-      cell.how = back == nullptr          ? agreement::alone
-                 : agree(*cell.is, *back) ? agreement::agreed
-                                          : agreement::disputed;
+      const auto *is = told_of(from, among[i], among[j]), *back = told_of(from, among[j], among[i]);
+      const agreement how = is == nullptr       ? agreement::missing
+                            : back == nullptr   ? agreement::alone
+                            : agree(*is, *back) ? agreement::agreed
+                                                : agreement::disputed;
+      made.push_back({i, j, is, back, how});
     }
   }
   return made;

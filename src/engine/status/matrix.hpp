@@ -32,8 +32,9 @@ enum class agreement : std::uint8_t { missing, alone, agreed, disputed };
 
 /// One cell of the matrix.
 struct link_cell {
-  std::size_t from = 0, to = 0;         ///< indices
-  const mesh::told_link* is = nullptr;  ///< as `from` tells it; null = it has told nothing of it
+  std::size_t from = 0, to = 0;           ///< indices
+  const mesh::told_link* is = nullptr;    ///< as `from` tells it; null = it has told nothing of it
+  const mesh::told_link* back = nullptr;  ///< as `to` tells it
   agreement how = agreement::missing;
 };
 

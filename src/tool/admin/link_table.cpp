@@ -33,14 +33,14 @@ class table {
     }
     cells_ = engine::cells_of(known_, processes);
     for (const link_cell& there : cells_)
-      if (there.from < there.to) count(there, back(there));
+      if (there.from < there.to) count(there);
   }
 
   [[nodiscard]] std::string text() const {
     std::string made;
     for (const mesh::member_report& one : members_) made += line_of(one) + '\n';
     for (const link_cell& there : cells_)
-      if (there.from < there.to) made += line_of(there, back(there)) + '\n';
+      if (there.from < there.to) made += line_of(there) + '\n';
     return made + segment_lines_text(members_) + words() + '\n';
   }
   [[nodiscard]] std::string objects() const {
@@ -71,25 +71,20 @@ class table {
   }
 
  private:
-  /// The other end's word on the same link.
-  [[nodiscard]] const link_cell& back(const link_cell& of) const {
-    const std::size_t row = members_.size() - 1;
-    return cells_[of.to * row + (of.from < of.to ? of.from : of.from - 1)];
-  }
   [[nodiscard]] const std::string& name(std::size_t which) const { return members_[which].name; }
   /// Only a member that has reported its links has a segment.
   [[nodiscard]] bool is_measured(const link_cell& cell) const {
     return cell.is != nullptr && members_[cell.from].links.segment;
   }
 
-  void count(const link_cell& there, const link_cell& other) {
-    const mesh::told_link* is = there.is != nullptr ? there.is : other.is;
+  void count(const link_cell& there) {
+    const mesh::told_link* is = there.is != nullptr ? there.is : there.back;
     if (is == nullptr) {
       ++missing_;
       return;
     }
     ++links_;
-    if (there.is == nullptr || other.is == nullptr) ++alone_;
+    if (there.is == nullptr || there.back == nullptr) ++alone_;
     if (there.how == agreement::disputed) {
       ++disputed_;
     } else {
@@ -116,7 +111,8 @@ class table {
     return "; " + shown(name(cell.to)) + " showed another certificate there";
   }
 
-  [[nodiscard]] std::string line_of(const link_cell& there, const link_cell& other) const {
+  [[nodiscard]] std::string line_of(const link_cell& there) const {
+    const link_cell other{there.to, there.from, there.back, there.is};
     std::string line = shown(name(there.from)) + " - " + shown(name(there.to)) + ": ";
     const mesh::told_link* is = there.is != nullptr ? there.is : other.is;
     if (is == nullptr) return line + "no link is reported";

@@ -84,6 +84,9 @@ class group_report {
     for (const mesh::member_report& one : said_.members) made += json_line(object_of(one));
     for (const monitor::member_status& one : all_.members)
       if (one.is == monitor::standing::missing) made += json_line({{"event", "missing"}, {"name", one.name}});
+    json keeper_objects = json::array();
+    for (const wire::keeper_report& keeper : keepers())
+      keeper_objects.push_back({{"name", keeper.name}, {"present", keeper.is_present}});
     const auto& group = said_.last.group;
     made += json_line({{"event", "summary"},
                        {"group", all_.expected.group},
@@ -98,7 +101,7 @@ class group_report {
                        {"newest", newest_ == 0 ? json() : json(newest_)},
                        {"durable", said_.report ? json(is_durable()) : json()},
                        {"open", openness() != nullptr},
-                       {"keepers", keeper_objects()},
+                       {"keepers", keeper_objects},
                        {"between_segments", segment_lines(said_.members)},
                        {"absent_peers", absent_.addresses},
                        {"tasks", all_.tasks},
@@ -126,12 +129,6 @@ class group_report {
   }
   [[nodiscard]] std::span<const wire::keeper_report> keepers() const {
     return said_.report ? std::span(said_.report->keepers) : std::span<const wire::keeper_report>();
-  }
-  [[nodiscard]] json keeper_objects() const {
-    json made = json::array();
-    for (const wire::keeper_report& keeper : keepers())
-      made.push_back({{"name", keeper.name}, {"present", keeper.is_present}});
-    return made;
   }
   [[nodiscard]] std::string primary_words() const {
     if (is_in_no_view()) return all_.primaries() == 0 ? "not primary" : "primary without this node";

@@ -164,17 +164,9 @@ void add_measurements(link_status& link, const mesh::told_link* there, const mes
   link.round_trip = {there->process, least_us, std::max(least_us, smoothed_us)};
 }
 
-std::vector<segment_line> lines_of(const std::vector<member_status>& members,
-                                   const std::vector<reading_ptr>& readings) {
+void add_links(snapshot& now, const std::vector<reading_ptr>& readings) {
+  const std::vector<member_status>& members = now.members;
   std::vector<mesh::member_report> reports;
-  for (const member_status& member : members)
-    if (const mesh::link_report* row = row_of(member, readings))
-      reports.emplace_back(member.report).links = *row;
-  return segment_lines(reports);
-}
-
-std::vector<link_status> links_of(const std::vector<member_status>& members,
-                                  const std::vector<reading_ptr>& readings) {
   engine::link_knowledge rows;
   std::vector<uuid> processes;
   std::vector<bool> has_row;
@@ -182,17 +174,17 @@ std::vector<link_status> links_of(const std::vector<member_status>& members,
     const mesh::link_report* row = row_of(member, readings);
     processes.push_back(member.report.process);
     has_row.push_back(row != nullptr);
-    if (row != nullptr) rows.told[member.report.process] = std::make_shared<const mesh::link_report>(*row);
+    if (row == nullptr) continue;
+    rows.told[member.report.process] = std::make_shared<const mesh::link_report>(*row);
+    reports.emplace_back(member.report).links = *row;
   }
-  const std::vector<engine::link_cell> cells = engine::cells_of(rows, processes);
-  std::vector<link_status> links;
-  for (const engine::link_cell& there : cells) {
+  now.between_segments = segment_lines(reports);
+  for (const engine::link_cell& there : engine::cells_of(rows, processes)) {
     if (there.from > there.to) continue;
-    const engine::link_cell& back = cells[there.to * (members.size() - 1) + there.from];
-    link_status& link = links.emplace_back();
+    link_status& link = now.links.emplace_back();
     link.from = there.from;
     link.to = there.to;
-    const mesh::told_link* told = there.is != nullptr ? there.is : back.is;
+    const mesh::told_link* told = there.is != nullptr ? there.is : there.back;
     if (told == nullptr) {
       link.state = has_row[link.from] || has_row[link.to] ? link_state::down : link_state::unknown;
       continue;
@@ -206,9 +198,8 @@ std::vector<link_status> links_of(const std::vector<member_status>& members,
                                                             : link_state::one_sided;
     add_round_trip(link, from, to);
     add_round_trip(link, to, from);
-    add_measurements(link, there.is, back.is);
+    add_measurements(link, there.is, there.back);
   }
-  return links;
 }
 
 // The others take a moment to suspect a member that has died. Its lost links are no network fault meanwhile.
@@ -300,8 +291,7 @@ snapshot group_model::update(std::vector<contact> contacts, std::int64_t now_ms)
   }
   now.answered_ms = answered_ms_;
   add_lags(now);
-  now.links = links_of(now.members, readings);
-  now.between_segments = lines_of(now.members, readings);
+  add_links(now, readings);
   mark_dead_members(now);
   return now;
 }
