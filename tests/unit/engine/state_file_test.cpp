@@ -32,6 +32,8 @@ extern "C" int fsync(int file) {
 namespace hauberk::engine {
 namespace {
 
+void let_go(state_file /*closed here*/) {}
+
 class StateFile : public testing::Test {
  protected:
   StateFile() {
@@ -135,7 +137,7 @@ TEST_F(StateFile, KeepsTheNewest) {
   ASSERT_TRUE(again);
   EXPECT_EQ(again->found(), state(5));
   ASSERT_TRUE(again->save(state(6)));
-  again = error(errc::closed, "");
+  let_go(std::move(*again));
   said_.clear();
   EXPECT_EQ(open()->found(), state(6));
   EXPECT_EQ(said_, "");
@@ -233,7 +235,7 @@ TEST_F(StateFile, AnotherNodesStateIsSetAside) {
   EXPECT_TRUE(past->known.is_empty());
   EXPECT_NE(said_.find("is that of the node " + owner), std::string::npos) << said_;
   EXPECT_TRUE(std::filesystem::exists(path() + ".old"));
-  file = error(errc::closed, "");
+  let_go(std::move(*file));
   EXPECT_FALSE(open()->found());
 }
 
@@ -262,7 +264,7 @@ TEST_F(StateFile, AWriteThatFailsIsAnErrorAndCostsNothingOlder) {
     EXPECT_NE(failed.error().text.find(path()), std::string::npos) << failed.error().text;
     EXPECT_NE(failed.error().text.find("File too large"), std::string::npos) << failed.error().text;
   }
-  file = error(errc::closed, "");
+  let_go(std::move(*file));
   const auto found = open()->found();
   EXPECT_TRUE(found == state(1) || found == state(3));
   EXPECT_TRUE(open()->save(state(5)));
