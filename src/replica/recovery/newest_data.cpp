@@ -1,5 +1,7 @@
 // Which node has the newest data, and so founds a group that is re-formed in memory. "The newest data" in
 // recovery.md has the rules for databases (`identity::needs_copy`).
+#include "replica/recovery/assembly.hpp"
+
 #include <algorithm>
 #include <set>
 #include <tuple>
@@ -7,7 +9,6 @@
 #include "base/format.hpp"
 #include "base/limits.hpp"
 #include "replica/lookup.hpp"
-#include "replica/recovery/assembly.hpp"
 
 namespace hauberk::replica {
 namespace {

@@ -1,3 +1,4 @@
+// The position up to which the application has applied its events.
 #include <gtest/gtest.h>
 
 #include <memory>

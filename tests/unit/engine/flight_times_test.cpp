@@ -1,3 +1,4 @@
+// How long this node's broadcasts are in flight.
 #include <gtest/gtest.h>
 
 #include "engine/broadcasts/own_broadcasts.hpp"

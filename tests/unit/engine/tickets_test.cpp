@@ -1,3 +1,4 @@
+// The tickets of this node's broadcasts.
 #include <gtest/gtest.h>
 
 #include "engine/broadcasts/own_broadcasts.hpp"
