@@ -1,5 +1,7 @@
 // What a server looks up in the provider's file, and the way from its table of functions to ours. No
 // exception gets through.
+#include "wsrep/provider.hpp"
+
 #include <array>
 #include <atomic>
 #include <chrono>
@@ -12,7 +14,6 @@
 #include "wsrep/calls/status.hpp"
 #include "wsrep/options/allow_list.hpp"
 #include "wsrep/options/parameters.hpp"
-#include "wsrep/provider.hpp"
 
 namespace hauberk {
 /// In the provider's file, cmake/commit.cmake replaces this with one that also names the commit. Tests that

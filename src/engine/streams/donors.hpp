@@ -48,6 +48,7 @@ struct donor_wishes {
   };
   std::ranges::sort(all, {}, rank);
   std::vector<std::string> names;
+  names.reserve(all.size());
   for (donor& one : all) names.push_back(std::move(one.name));
   return names;
 }
