@@ -53,7 +53,7 @@ std::vector<std::string> names_to_move(const std::string& directory, const std::
   if (!index.empty()) prefixes.push_back(index.stem().native() + ".");
   std::vector<std::string> names, user_databases;
   for (const std::string& name : os::names_in(directory)) {
-    const std::string path = directory + "/" + name;
+    const std::string path = fmt::format("{}/{}", directory, name);
     const bool is_database = !os::is_missing(path + "/db.opt") && os::is_folder(path);
     const bool has_tables = is_database || os::has_file_like(path, "", ".frm");
     const bool is_engine_folder = name.starts_with('#');  // such as that of MyRocks
@@ -82,7 +82,8 @@ result<std::string> keep_former_data(const std::string& directory, const configu
   if (!os::make_folder(kept)) return file_error(kept, "made");
   const auto take_back = [&](const error& why) {
     for (const std::string& name : os::names_in(kept))
-      static_cast<void>(os::move_file(fmt::format("{}/{}", kept, name), directory + "/" + name));
+      static_cast<void>(
+          os::move_file(fmt::format("{}/{}", kept, name), fmt::format("{}/{}", directory, name)));
     os::remove_empty_folder(kept);
     return why;
   };
@@ -117,7 +118,7 @@ result<std::vector<std::string>> protect_former_data(const std::string& director
 std::vector<std::string> shelters_in(const std::string& directory) {
   std::vector<std::string> names;
   for (const char* name : {rsync_shelter, backup_shelter})
-    if (os::is_folder(directory + "/" + name)) names.emplace_back(name);
+    if (os::is_folder(fmt::format("{}/{}", directory, name))) names.emplace_back(name);
   return names;
 }
 
