@@ -40,17 +40,8 @@ constexpr std::chrono::milliseconds farewell_max{10000};
 /// How the fragments end. Lives as long as somebody may tell it.
 class ends {
  public:
-  void begin() {
-    const std::lock_guard hold(mutex_);
-    ++now_.open;
-  }
-  void withdraw() {
-    const std::lock_guard hold(mutex_);
-    --now_.open;
-  }
   void end(const engine::outcome_item& how) {
     const std::lock_guard hold(mutex_);
-    --now_.open;
     ++now_.ended;
     now_.is_whole = now_.is_whole && how.result == replica::outcome::committed;
     now_.newest = std::max(now_.newest, how.position);
@@ -58,7 +49,7 @@ class ends {
   }
 
   struct state {
-    std::uint64_t open = 0, ended = 0;
+    std::uint64_t ended = 0;
     bool is_whole = true;   ///< all that have ended are committed
     position_t newest = 0;  ///< of them
   };
@@ -95,11 +86,12 @@ class outlet {
     write_head(fragment, what, offset);
     for (;;) {
       if (what != kind::cancelled && !is_whole()) return broken();
-      ends_->begin();
       const auto sent =
           to_.broadcast(fragment, [told = ends_](const engine::outcome_item& how) { told->end(how); });
-      if (sent) return {};
-      ends_->withdraw();
+      if (sent) {
+        ++sent_;
+        return {};
+      }
       const bool is_full = sent.error().code == errc::window_full;
       // Nobody waits for a quorum in order to give up: the next payload, or a view, says the same.
       const bool is_worth_waiting = sent.error().code == errc::not_primary && what != kind::cancelled;
@@ -113,7 +105,7 @@ class outlet {
   result<position_t> wait(std::uint64_t left = 0) {
     using clock = std::chrono::steady_clock;
     auto moved_at = clock::now();
-    for (auto seen = ends_->now(); seen.open > left;) {
+    for (auto seen = ends_->now(); seen.ended + left < sent_;) {
       ends_->wait(seen);
       const auto now = ends_->now();
       if (now.ended != seen.ended) moved_at = clock::now();
@@ -135,6 +127,7 @@ class outlet {
   engine::engine& to_;
   std::chrono::milliseconds timeout_;
   replica::seat_id seat_;
+  std::uint64_t sent_ = 0;
   std::shared_ptr<ends> ends_ = std::make_shared<ends>();
 };
 
@@ -194,17 +187,10 @@ unwrapped unwrap(std::span<const std::byte> payload) noexcept {
   const std::span<const std::byte> bytes = payload.subspan(head_bytes);
   const std::uint64_t offset =
       boost::endian::load_little_u64(reinterpret_cast<const unsigned char*>(&payload[offset_at]));
-  switch (static_cast<kind>(payload[kind_at])) {
-    case kind::whole:
-      return {bytes, {}};
-    case kind::piece:
-      return {bytes, fragment{offset, false, false}};
-    case kind::last:
-      return {bytes, fragment{offset, true, false}};
-    case kind::cancelled:
-      return {bytes, fragment{offset, false, true}};
-  }
-  return {payload, {}};
+  const auto what = static_cast<kind>(payload[kind_at]);
+  if (what == kind::whole) return {bytes, {}};
+  if (what > kind::cancelled) return {payload, {}};
+  return {bytes, fragment{offset, what == kind::last, what == kind::cancelled}};
 }
 
 result<position_t> send_fragments(engine::engine& to, const payload_source& source,
