@@ -62,19 +62,6 @@ error would_deadlock(const char* call) {
                              ": that would deadlock. Call it from a thread of the program"};
 }
 
-template <typename Answer, typename... Arguments>
-void callbacks::guard_question(const char* name, std::function<Answer(Arguments...)>& question) {
-  if (!question) return;
-  question = [self = shared_from_this(), name, ask = std::move(question)](Arguments... with) -> Answer {
-    try {
-      if (!self->is_silent_) return ask(with...);
-    } catch (...) {
-      self->write({log_level::error, thrown_by(name), {}});
-    }
-    return {};
-  };
-}
-
 std::shared_ptr<callbacks> callbacks::adopt(host& hooks) {
   auto self = std::make_shared<callbacks>(log_of(hooks));
   hooks.log = nullptr;
@@ -84,14 +71,15 @@ std::shared_ptr<callbacks> callbacks::adopt(host& hooks) {
       const net::needed_thread may_hold_locks;
       return self->is_silent_ ? "this node is ending" : admit(who);
     };
-  self->guard_question("host::passphrase", hooks.passphrase);
   if (hooks.passphrase)
-    hooks.passphrase = [ask = std::move(hooks.passphrase)](std::string_view key_file) {
+    hooks.passphrase = [ask = self->guard("host::passphrase", hooks.passphrase, on_exception::log)](
+                           std::string_view key_file) {
       const net::needed_thread may_hold_locks;
       return ask(key_file);
     };
-  self->guard_question("host::generation", hooks.generation);
-  self->guard_question("host::activity", hooks.activity);
+  if (hooks.generation)
+    hooks.generation = self->guard("host::generation", hooks.generation, on_exception::log);
+  if (hooks.activity) hooks.activity = self->guard("host::activity", hooks.activity, on_exception::log);
   if (hooks.execute)
     hooks.execute = [self, of_host = std::move(hooks.execute)](std::function<void()> work) {
       self->execute(of_host, std::move(work));

@@ -4,6 +4,7 @@
 
 #include <atomic>
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -59,17 +60,21 @@ class callbacks : public std::enable_shared_from_this<callbacks> {
   static std::shared_ptr<callbacks> adopt(host& hooks);
   explicit callbacks(base::logger::sink log) : log_(std::move(log)) {}
 
-  /// For a function that no call of the program waits for: its exception ends this node's stay.
+  enum class on_exception : std::uint8_t { end_stay, log };
+  /// For a function that no call of the program waits for. After an exception its answer is empty.
   template <typename Result, typename... Arguments>
-  std::function<Result(Arguments...)> guard(const char* name, std::function<Result(Arguments...)> function) {
-    return [self = shared_from_this(), name, function = std::move(function)](Arguments... with) -> Result {
-      try {
-        if (!self->is_silent_) return function(std::forward<Arguments>(with)...);
-      } catch (...) {
-        self->fail(thrown_by(name));
-      }
-      return Result();
-    };
+  std::function<Result(Arguments...)> guard(const char* name, std::function<Result(Arguments...)> function,
+                                            on_exception then = on_exception::end_stay) {
+    return
+        [self = shared_from_this(), name, then, function = std::move(function)](Arguments... with) -> Result {
+          try {
+            if (!self->is_silent_) return function(std::forward<Arguments>(with)...);
+          } catch (...) {
+            const std::string why = thrown_by(name);
+            then == on_exception::log ? self->write({log_level::error, why, {}}) : self->fail(why);
+          }
+          return Result();
+        };
   }
 
   /// The node that `fail` ends, also for an earlier failure. Null before that is destroyed.
@@ -79,9 +84,6 @@ class callbacks : public std::enable_shared_from_this<callbacks> {
   void silence() { is_silent_ = true; }
 
  private:
-  /// For a function whose exception is logged, and counts as an empty answer.
-  template <typename Answer, typename... Arguments>
-  void guard_question(const char* name, std::function<Answer(Arguments...)>& question);
   void write(const log_line& line) const;
   void execute(const decltype(host::execute)& of_host, std::function<void()> work);
 
