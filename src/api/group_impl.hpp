@@ -194,32 +194,30 @@ class group::impl {
 
   [[nodiscard]] bool closed() const { return closed_.load(std::memory_order_acquire); }
 
-  [[nodiscard]] std::optional<view> current_view() const {
-    const auto newest = newest_view();
-    return newest ? std::optional(newest->told) : std::nullopt;
-  }
+  [[nodiscard]] std::optional<view> current_view() const { return view_after(seen_.get()); }
 
   [[nodiscard]] std::vector<link_row> links() const {
-    const auto newest = newest_view();
-    if (!newest || closed()) return {};
-    return rows_of(*engine_->linked(), *newest->inside, newest->told);
+    const seen so_far = seen_.get();
+    const auto told = view_after(so_far);
+    if (!told || closed()) return {};
+    return rows_of(*engine_->linked(), *so_far.newest->what, *told);
   }
 
  private:
-  struct known_view {
-    replica::view_ptr inside;
-    view told;
+  struct seen {
+    std::optional<replica::view_event> newest;
+    replica::view_ptr changed;  // has the newest step of the policy, if there was one
   };
-  [[nodiscard]] std::optional<known_view> newest_view() const {
-    const auto [newest, changed] = seen_.get();
+  [[nodiscard]] std::optional<view> view_after(const seen& so_far) const {
+    const auto& [newest, changed] = so_far;
     if (!newest) return std::nullopt;
-    known_view made{newest->what, view_of(*newest)};
-    made.told.primary = engine_->is_primary();
-    add_leader(made.told, *newest->what, engine_->counted().group);
-    add_certificates(made.told, *newest->what, *engine_->linked());
-    if (changed && changed->policy.number > made.told.policy_number) {
-      made.told.policy_number = changed->policy.number;
-      made.told.policy = changed->policy.text;
+    view made = view_of(*newest);
+    made.primary = engine_->is_primary();
+    add_leader(made, *newest->what, engine_->counted().group);
+    add_certificates(made, *newest->what, *engine_->linked());
+    if (changed && changed->policy.number > made.policy_number) {
+      made.policy_number = changed->policy.number;
+      made.policy = changed->policy.text;
     }
     return made;
   }
@@ -243,10 +241,6 @@ class group::impl {
   std::size_t next_ = 0;  // item to hand out next; the one before it is with the application
 
   std::atomic<bool> closed_{false};
-  struct seen {
-    std::optional<replica::view_event> newest;
-    replica::view_ptr changed;  // has the newest step of the policy, if there was one
-  };
   engine::latest<seen> seen_;
 };
 

@@ -25,16 +25,8 @@ std::atomic<unsigned> forks{0};
 }  // namespace
 
 /// What `exit` does for one engine, unless its owner has ended it before.
-class held_engine::last_act {
- public:
-  explicit last_act(engine::engine& of) : of_(of) {}
-
-  [[nodiscard]] bool is_here() const noexcept {
-    return born_.is_here() && !is_over_.load(std::memory_order_relaxed);
-  }
-
- private:
-  friend class held_engine;
+struct held_engine::last_act {
+  explicit last_act(engine::engine& of) : node(of) {}
 
   /// All of the process. Never destroyed: it is asked while the process ends.
   struct theatre {
@@ -57,10 +49,10 @@ class held_engine::last_act {
   static void play_next() noexcept;
   void play();
 
-  engine::engine& of_;
-  const origin born_;
-  enum { open, ending, gone } state_ = open;  // by its owner
-  std::atomic<bool> is_over_{false};
+  engine::engine& node;
+  const origin born;
+  enum { open, ending, gone } state = open;  // by its owner
+  std::atomic<bool> is_over{false};
 };
 
 origin::origin() noexcept : born_(forks.load(std::memory_order_relaxed)) {}
@@ -73,17 +65,17 @@ void held_engine::last_act::play_next() noexcept {
   const auto one = std::move(all.to_come.back());
   all.to_come.pop_back();
   hold.unlock();
-  if (one->born_.is_here()) one->play();
+  if (one->born.is_here()) one->play();
 }
 
 void held_engine::last_act::play() {
   theatre& all = here();
   std::unique_lock hold(all.mutex);
-  if (state_ != open) {  // another thread destroys it just now, perhaps
-    all.ended.wait_for(hold, patience, [this] { return state_ == gone; });
+  if (state != open) {  // another thread destroys it just now, perhaps
+    all.ended.wait_for(hold, patience, [this] { return state == gone; });
     return;
   }
-  is_over_ = true;
+  is_over = true;
   hold.unlock();
   // On a thread of its own: this one may be the engine's, or one that a function of the host waits for.
   const auto done = std::make_shared<std::promise<void>>();
@@ -91,12 +83,12 @@ void held_engine::last_act::play() {
   try {
     const net::signals_left_to_host while_it_starts;
     std::thread([done, this] {
-      of_.halt();
+      node.halt();
       done->set_value();
     }).detach();
     (void)end.wait_for(patience);
   } catch (const std::exception&) {  // no thread to be had
-    of_.isolate();
+    node.isolate();
   }
 }
 
@@ -116,15 +108,17 @@ held_engine::~held_engine() {
     forget(one_.release());
     return;
   }
-  end_->state_ = last_act::ending;
+  end_->state = last_act::ending;
   hold.unlock();
   one_.reset();
   hold.lock();
-  end_->state_ = last_act::gone;
+  end_->state = last_act::gone;
   all.ended.notify_all();
 }
 
-bool held_engine::is_here() const noexcept { return end_->is_here(); }
+bool held_engine::is_here() const noexcept {
+  return end_->born.is_here() && !end_->is_over.load(std::memory_order_relaxed);
+}
 
 void held_engine::forget(const void* what) noexcept {
   try {

@@ -38,7 +38,7 @@ class held_engine {
   static void forget(const void* what) noexcept;
 
  private:
-  class last_act;
+  struct last_act;
   std::unique_ptr<engine::engine> one_;
   std::shared_ptr<last_act> end_;
 };
