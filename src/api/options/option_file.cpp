@@ -141,9 +141,9 @@ class reader {
     if (!text) return text.error();
     if (text->find('\n') == std::string::npos) std::ranges::replace(*text, '\r', '\n');  // old line ends
     if (is_my_cnf(*text)) {
-      const auto file = read_my_cnf(path, *text);
-      if (!file) return file.error();
-      return options_of(*file);
+      take(path, *text, 0);
+      if (is_too_much()) return too_much(path);
+      return options_of(std::exchange(made_, {}));
     }
     auto read = grammar::parse_file(
         *text, [&](const std::string& line) { return include_options(line, path, depth + 1); });
@@ -153,11 +153,13 @@ class reader {
     return read;
   }
 
-  result<my_cnf> read_my_cnf(const std::string& path, std::string_view text) {
-    take(path, text, 0);
-    if (is_too_much()) return too_much(path);
-    return std::exchange(made_, {});
+  std::optional<my_cnf> read_my_cnf(const std::string& path) {
+    if (!take_file(path, 0) || is_too_much()) return std::nullopt;
+    return std::move(made_);
   }
+
+ private:
+  enum class group : std::uint8_t { none, server, own, other };
 
   result<std::string> read_text(const std::string& path) {
     if (is_too_much()) return too_much(path);
@@ -173,9 +175,6 @@ class reader {
     if (is_too_much()) return too_much(path);
     return text;
   }
-
- private:
-  enum class group : std::uint8_t { none, server, own, other };
 
   [[nodiscard]] bool is_too_much() const { return bytes_ > bytes_max || files_ > files_max; }
   static error too_much(const std::string& path) {
@@ -357,12 +356,7 @@ result<assignments> read_option_file(const std::string& path, const group_filter
 }
 
 std::optional<my_cnf> read_my_cnf(const std::string& path, const group_filter& is_read) {
-  std::error_code unknown;
-  if (!fs::is_regular_file(path, unknown)) return std::nullopt;
-  reader files(is_read);
-  const auto text = files.read_text(path);
-  auto file = text ? files.read_my_cnf(path, *text) : text.error();
-  return file ? std::optional(std::move(*file)) : std::nullopt;
+  return reader(is_read).read_my_cnf(path);
 }
 
 std::string variable_of(std::string_view name) {
