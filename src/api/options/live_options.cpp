@@ -12,6 +12,10 @@
 namespace hauberk::options {
 namespace {
 
+bool has(const engine::wish& changes, std::string_view key) {
+  return std::ranges::any_of(changes, [&](const auto& one) { return one.first == key; });
+}
+
 /// Files, policy and reload. The names of the files stay as they were unless those were taken.
 result<void> change_security(const sorted_changes& wanted, engine::engine& of,
                              std::chrono::milliseconds timeout) {
@@ -34,9 +38,7 @@ result<void> change_security(const sorted_changes& wanted, engine::engine& of,
 
 /// What only a group with TLS can do.
 result<void> check_encrypted(const sorted_changes& wanted, bool watches, const engine::engine& of) {
-  const auto turns_on = [](const auto& one) { return one.first == "socket.ssl"; };
-  if ((!wanted.reloads && !watches) || std::ranges::any_of(wanted.of_group, turns_on) ||
-      of.common().is_encrypted)
+  if ((!wanted.reloads && !watches) || has(wanted.of_group, "socket.ssl") || of.common().is_encrypted)
     return {};
   return error(errc::refused,
                std::string("this group is plaintext (socket.ssl=no): it has no certificates to ") +
@@ -81,15 +83,12 @@ bool has_no_effect(const row& of, const std::string& value) {
 
 /// A server's longer period of heartbeats takes the suspect timeout along, as it does at the start.
 void follow_keepalive(engine::wish& changes, const texts& wanted) {
-  const auto has = [&](std::string_view key) {
-    return std::ranges::any_of(changes, [&](const auto& one) { return one.first == key; });
-  };
   const auto period = base::options::parse_duration(wanted.at("evs.keepalive_period"));
   const auto timeout = base::options::parse_duration(wanted.at("evs.suspect_timeout"));
   if (!period || !timeout || *timeout < galera_suspect_least || *period <= *timeout / 3 ||
       *period > std::chrono::hours(1))
     return;
-  if (has("evs.suspect_timeout"))
+  if (has(changes, "evs.suspect_timeout"))
     changes.emplace_back("evs.keepalive_period", base::options::text_of(*timeout / 3));
   else
     changes.emplace_back("evs.suspect_timeout", base::options::text_of(std::min<base::duration>(
@@ -154,8 +153,7 @@ result<config> live_options::own_with(const sorted_changes& wanted, const engine
     text += std::string(key) + " = " + base::options::quoted(value) + "; ";
   };
   // It has to fit the group's timeouts: those of now, or of this very change.
-  if (std::ranges::any_of(wanted.of_node,
-                          [](const auto& one) { return one.first == "evs.inactive_timeout"; })) {
+  if (has(wanted.of_node, "evs.inactive_timeout")) {
     for (const auto& [key, value] : common_texts(of.common()))
       if (key.starts_with("evs.")) add(key, value);
     for (const auto& [key, value] : wanted.of_group)

@@ -1,7 +1,5 @@
 #include "api/options/option_change.hpp"
 
-#include <algorithm>
-#include <array>
 #include <utility>
 
 #include "api/options/galera_keys.hpp"
@@ -17,13 +15,10 @@ std::string shown(std::string_view key, std::string_view value) {
 }
 
 std::string tls::settings::*file_of(std::string_view key) {
-  constexpr std::array<std::pair<std::string_view, std::string tls::settings::*>, 4> files{
-      {{"socket.ssl_cert", &tls::settings::cert_file},
-       {"socket.ssl_key", &tls::settings::key_file},
-       {"socket.ssl_ca", &tls::settings::ca_file},
-       {"socket.ssl_crl", &tls::settings::crl_file}}};
-  const auto* at = std::ranges::find(files, key, &decltype(files)::value_type::first);
-  return at == files.end() ? nullptr : at->second;
+  if (key == "socket.ssl_cert") return &tls::settings::cert_file;
+  if (key == "socket.ssl_key") return &tls::settings::key_file;
+  if (key == "socket.ssl_ca") return &tls::settings::ca_file;
+  return key == "socket.ssl_crl" ? &tls::settings::crl_file : nullptr;
 }
 
 /// How long keys are used, as `socket.ssl_rekey` reads it.
@@ -39,7 +34,6 @@ result<void> add(sorted_changes& to, const std::string& key, const std::string& 
   draft read;
   const verdict outcome = of.apply(read, value);
   const auto refusal = [&](const std::string& words) { return bad(shown(key, value) + words); };
-  bool is_allowed = outcome.what != verdict::kind::not_allowed;
   const bool is_wanted = read.bootstraps() || read.is_isolated || base::options::parse_boolean(value) == true;
   to.kinds.insert(of.change);
   switch (of.change) {
@@ -58,7 +52,6 @@ result<void> add(sorted_changes& to, const std::string& key, const std::string& 
       to.is_isolated = is_wanted;
       break;
     case change_kind::weight:
-      is_allowed = outcome.what == verdict::kind::good;
       to.weight = read.weight;
       break;
     case change_kind::file:
@@ -73,8 +66,8 @@ result<void> add(sorted_changes& to, const std::string& key, const std::string& 
       to.of_node.emplace_back(key, value);
       return {};
   }
-  if (!is_allowed) return refusal(" is not allowed: expected " + std::string(of.allowed));
-  return {};
+  if (outcome.what != verdict::kind::not_allowed) return {};
+  return refusal(" is not allowed: expected " + std::string(of.allowed));
 }
 
 }  // namespace
@@ -95,7 +88,6 @@ result<sorted_changes> sort_changes(const engine::wish& wanted) {
 std::vector<std::pair<std::string_view, std::string>> common_texts(const engine::common_settings& of) {
   const tls::settings& tls = of.security;
   const wire::compression& by = of.compression;
-  constexpr std::array<std::string_view, 3> algorithms{"none", "lz4", "zstd"};
   return {{"socket.ssl", of.is_encrypted ? "yes" : "no"},
           {"socket.ssl_cert", tls.cert_file},
           {"socket.ssl_key", tls.key_file},
@@ -109,7 +101,7 @@ std::vector<std::pair<std::string_view, std::string>> common_texts(const engine:
           {"socket.ssl_profile", tls.rules == tls::profile::strict ? "strict" : "standard"},
           {"socket.ssl_identity", tls.identity},
           {"socket.ssl_rekey", text_of(tls.rekey)},
-          {"socket.ssl_compression", std::string(algorithms[static_cast<std::size_t>(by.how)]) +
+          {"socket.ssl_compression", std::string(algorithm_names[static_cast<std::size_t>(by.how)]) +
                                          (by.level != 0 ? ":" + std::to_string(by.level) : "")},
           {"gcs.fc_policy", std::string(replica::flow_policy_names[static_cast<std::size_t>(of.flow)])},
           {"pc.durable", of.is_durable ? "yes" : "no"},

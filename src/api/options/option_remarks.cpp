@@ -16,8 +16,7 @@ void remarks::named::add(const std::string& key) {
 }
 
 void remarks::forget(std::string_view key) {
-  for (auto* lines : {&notes_, &warnings_, &cautions_})
-    if (const auto at = lines->find(key); at != lines->end()) lines->erase(at);
+  for (auto* lines : {&notes_, &warnings_, &cautions_}) lines->erase(std::string(key));
 }
 
 void remarks::write(config::values& to) const {

@@ -75,15 +75,10 @@ verdict set_compression(draft& to, const std::string& text) {
     level = static_cast<int>(*read);
     name = "zstd";
   }
-  if (name == "none" || grammar::parse_boolean(name) == false) {
-    to.compression.how = wire::algorithm::none;
-  } else if (name == "lz4" || grammar::parse_boolean(name) == true) {
-    to.compression.how = wire::algorithm::lz4;
-  } else if (name == "zstd") {
-    to.compression.how = wire::algorithm::zstd;
-  } else {
-    return not_allowed();
-  }
+  if (const auto is_on = grammar::parse_boolean(name)) name = *is_on ? "lz4" : "none";
+  const auto at = std::ranges::find(algorithm_names, name);
+  if (at == algorithm_names.end()) return not_allowed();
+  to.compression.how = static_cast<wire::algorithm>(at - algorithm_names.begin());
   to.compression.level = level;
   return good();
 }

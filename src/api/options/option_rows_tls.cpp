@@ -28,10 +28,7 @@ verdict set_tls(draft& to, const std::string& text) {
         "a node alone cannot accept both TLS and plaintext: use yes or no, as the group does. "
         "'hauberk rotate "
         "socket.ssl=yes' changes a running group to TLS");
-  const auto read = grammar::parse_boolean(text);
-  if (!read) return not_allowed();
-  to.wants_tls = *read;
-  return good();
+  return boolean_at([](draft& v) { return &v.wants_tls; })(to, text);
 }
 
 template <typename Where>

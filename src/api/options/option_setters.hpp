@@ -65,12 +65,7 @@ setter number_at(std::uint64_t least, std::uint64_t most, Where where) {
 
 template <typename Where>
 setter boolean_at(Where where) {
-  return [=](draft& to, const std::string& text) {
-    const auto read = base::options::parse_boolean(text);
-    if (!read) return not_allowed();
-    *where(to) = *read;
-    return good();
-  };
+  return range_at(base::options::parse_boolean, false, true, where);
 }
 
 /// Of a list of names: what nobody can be called, in words; empty when all are good.

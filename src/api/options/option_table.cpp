@@ -76,10 +76,8 @@ std::string written(const texts& from) {
 }
 
 std::string_view nearest(std::string_view key) {
-  const auto nearer = [&](const row& a, const row& b) {
-    return grammar::distance(key, a.key) < grammar::distance(key, b.key);
-  };
-  return std::min_element(rows().begin(), rows().end(), nearer)->key;
+  const auto distance = [&](const row& to) { return grammar::distance(key, to.key); };
+  return std::ranges::min_element(rows(), {}, distance)->key;
 }
 
 std::string_view misspelt(std::string_view key) {

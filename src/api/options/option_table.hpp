@@ -3,6 +3,7 @@
 // config.cpp. src/extending.md says how to add an option.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -55,6 +56,8 @@ enum class change_kind {
 [[nodiscard]] std::string_view scope_of(change_kind what);
 
 inline constexpr std::string_view yes_or_no = "yes, no, true, false, on, off, 1 or 0";
+/// In the order of `wire::algorithm`.
+inline constexpr std::array<std::string_view, 3> algorithm_names{"none", "lz4", "zstd"};
 
 /// What most options of that type allow.
 constexpr std::string_view usual_values(option_type type) {
