@@ -37,12 +37,6 @@ std::optional<recovered_position> recovered_from(const hauberk_position* told) {
   return recovered_position{*history, told->position};
 }
 
-// After each join: `exit` then comes here before it ends that group in its own way (api/held_engine.hpp),
-// which would still call the host.
-void end_groups_at_exit() {
-  (void)std::atexit([] { ledger::here().end_all(); });
-}
-
 std::unique_lock<std::mutex> receive_alone(stay& here) {
   std::unique_lock alone(here.receiving, std::try_to_lock);
   if (!alone) throw misuse{"another thread receives from this group now: one at a time"};
@@ -65,12 +59,13 @@ int hauberk_join(const char* options, const hauberk_position* recovered, const h
     hauberk_group*& to = place(group, "group");
     hooks::refuse_call_from_within();
     const hauberk::config parsed = config_of(options);
-    const auto functions = std::make_shared<hooks>(complete(host));
-    ledger::here().remember(functions);
+    const auto functions = ledger::here().new_host(host);
     auto seat = must(hauberk::group::join(parsed, recovered_from(recovered), hooks::as_host(functions),
                                           hooks::as_replay(functions)));
     to = ledger::here().open(std::make_shared<stay>(std::move(seat), functions));
-    end_groups_at_exit();
+    // After each join: `exit` then comes here before it ends that group in its own way (api/held_engine.hpp),
+    // which would still call the host.
+    (void)std::atexit([] { ledger::here().end_all(); });
   });
 }
 
@@ -80,8 +75,7 @@ int hauberk_prepare(const char* options, const hauberk_host* host, void (*work)(
     expect_function(work, "work");
     hooks::refuse_call_from_within();
     const hauberk::config parsed = config_of(options);
-    const auto functions = std::make_shared<hooks>(complete(host));
-    ledger::here().remember(functions);
+    const auto functions = ledger::here().new_host(host);
     return hauberk::group::prepare(parsed, hooks::as_host(functions), [&] { work(context); });
   });
 }

@@ -58,6 +58,10 @@ class hooks::call {
   bool may_ = false;
 };
 
+hooks::hooks(const hauberk_host* from) {
+  if (from != nullptr) complete(&functions_, sizeof functions_, from, "hauberk_host");
+}
+
 result<recovered_position> hooks::take_state(stream& from, recovered_position at) {
   const call now(*this, true);
   if (!now) return error(errc::closed, "this node is ending");
@@ -67,10 +71,7 @@ result<recovered_position> hooks::take_state(stream& from, recovered_position at
   const std::string peer = from.peer();
   hauberk_stream* const handle = ledger::here().open(std::move(from));
   const int code = functions_.take_state(functions_.context, handle, &reached, &why);
-  try {
-    (void)ledger::here().take(handle);
-  } catch (const misuse&) {  // NOLINT(bugprone-empty-catch): the program has closed it, which is as good
-  }
+  guarded(nullptr, [&] { ledger::here().take(handle); });  // if the program has closed it, that is as good
   if (code == HAUBERK_OK) return recovered_position{at.history, reached.position};
   why.text[sizeof why.text - 1] = '\0';
   return error(errc::refused, "the state of " + peer + " was not taken: " +
@@ -134,8 +135,7 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
   };
   made.thread_begins = plain(has.thread_begins);
   made.thread_ends = plain(has.thread_ends);
-  if (has.execute != nullptr)
-    made.execute = [from](std::function<void()> work) { from->execute(std::move(work)); };
+  if (has.execute != nullptr) made.execute = std::bind_front(&hooks::execute, from);
   const hauberk_bytes& card = has.card;
   if (card.size > PTRDIFF_MAX || (card.data == nullptr && card.size != 0))
     throw misuse{"card is NULL, or its size cannot be: " + std::to_string(card.size)};
@@ -146,10 +146,7 @@ host hooks::as_host(const std::shared_ptr<hooks>& from) {
 
 void hooks::add_start(const std::shared_ptr<hooks>& from, host& to) {
   const hauberk_host& has = from->functions_;
-  if (has.take_state != nullptr)
-    to.take_state = [from](stream& bytes, const recovered_position& at) {
-      return from->take_state(bytes, at);
-    };
+  if (has.take_state != nullptr) to.take_state = std::bind_front(&hooks::take_state, from);
   if (has.before_copy != nullptr)
     to.before_copy = [from](const view& group, const std::string& own_id) {
       const told_view told(group);
@@ -162,10 +159,7 @@ void hooks::add_start(const std::shared_ptr<hooks>& from, host& to) {
     throw misuse{"donors is NULL, but there are " + std::to_string(has.donors_count)};
   for (const char* one : std::span(has.donors, has.donors_count))
     to.donors.emplace_back(text(one, "a donor"));
-  if (has.choose_donors != nullptr)
-    to.choose_donors = [from](const std::vector<std::string>& members) {
-      return from->choose_donors(members);
-    };
+  if (has.choose_donors != nullptr) to.choose_donors = std::bind_front(&hooks::choose_donors, from);
   to.may_found = has.may_found != 0;
   to.asks_for_copy = has.asks_for_copy != 0;
   static_assert(static_cast<int>(state_verdict::foreign) == HAUBERK_STATE_FOREIGN);
@@ -269,12 +263,6 @@ void complete(void* into, std::size_t into_size, const void* from, const char* n
                  std::to_string(HAUBERK_ABI) + ")"};
   std::memset(into, 0, into_size);
   std::memcpy(into, bytes, std::min(size, into_size));
-}
-
-hauberk_host complete(const hauberk_host* from) {
-  hauberk_host made{};
-  if (from != nullptr) complete(&made, sizeof made, from, "hauberk_host");
-  return made;
 }
 
 }  // namespace hauberk::capi

@@ -19,7 +19,7 @@ namespace hauberk::capi {
 /// One group's functions, kept by whoever may call them.
 class hooks {
  public:
-  explicit hooks(const hauberk_host& from) : functions_(from) {}
+  explicit hooks(const hauberk_host* from);
 
   /// For `group::join`. What the host left out keeps its default.
   static host as_host(const std::shared_ptr<hooks>& from);
@@ -53,7 +53,7 @@ class hooks {
   /// What decides where the state comes from.
   static void add_start(const std::shared_ptr<hooks>& from, host& to);
 
-  const hauberk_host functions_;
+  hauberk_host functions_{};
   std::stop_source stop_;
   std::mutex mutex_;
   std::condition_variable idle_;
@@ -75,6 +75,5 @@ class within_function {
 /// Fills `into` with `from`, as far as its `struct_size` says, and with zeros. Throws misuse for a size that
 /// cannot be, and when the caller wants what this library does not know.
 void complete(void* into, std::size_t into_size, const void* from, const char* name);
-[[nodiscard]] hauberk_host complete(const hauberk_host* from);
 
 }  // namespace hauberk::capi

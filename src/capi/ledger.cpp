@@ -127,10 +127,12 @@ bool ledger::take_back(const void* face) {
   return !one.empty();
 }
 
-void ledger::remember(const std::shared_ptr<hooks>& host) {
+std::shared_ptr<hooks> ledger::new_host(const hauberk_host* from) {
+  auto host = std::make_shared<hooks>(from);
   const std::lock_guard hold(mutex_);
   std::erase_if(hosts_, [](const auto& one) { return one.expired(); });
   hosts_.push_back(host);
+  return host;
 }
 
 std::vector<std::shared_ptr<hooks>> ledger::hosts_of(const void* context) {

@@ -62,8 +62,8 @@ class ledger {
   /// False when it is not lent.
   [[nodiscard]] bool take_back(const void* face);
 
-  /// Before the group is joined.
-  void remember(const std::shared_ptr<hooks>& host);
+  /// Makes the hooks for a group that is not joined yet. `from` may be null.
+  std::shared_ptr<hooks> new_host(const hauberk_host* from);
   /// Those with this context.
   std::vector<std::shared_ptr<hooks>> hosts_of(const void* context);
 

@@ -31,10 +31,7 @@ std::string_view command_at(const void* data, std::size_t size) {
 }  // namespace
 
 struct held_service {
-  held_service(const hauberk_state_machine* of_state, const hauberk_host* of_host)
-      : state(state_of(of_state)), host(std::make_shared<hooks>(complete(of_host))) {}
-
-  const std::unique_ptr<state_machine> state;
+  std::unique_ptr<state_machine> state;
   std::shared_ptr<hooks> host;
   std::optional<service> member;
 };
@@ -66,8 +63,9 @@ int open_service(decltype(&hauberk::service::start) start, const char* options,
   return give(service, "service", error, [&] {
     hooks::refuse_call_from_within();
     const hauberk::config parsed = config_of(options);
-    const auto held = std::make_shared<held_service>(state, host);
-    ledger::here().remember(held->host);
+    const auto held = std::make_shared<held_service>();
+    held->state = state_of(state);
+    held->host = ledger::here().new_host(host);
     hauberk::host of_program = hooks::as_host(held->host);
     if (hooks::as_replay(held->host)) warn_of_replay(of_program);
     held->member = must(start(parsed, *held->state, std::move(of_program)));
