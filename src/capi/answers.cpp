@@ -23,12 +23,8 @@ int hauberk_broadcast_async(hauberk_group* group, const void* payload, size_t si
 int hauberk_fence_async(hauberk_group* group, void (*then)(void*, uint64_t, const hauberk_error*),
                         void* context, hauberk_error* error) {
   return on_group(group, error, [&](stay& here) {
-    expect_function(then, "then");
-    here->fence([host = here.host(), then, context](const hauberk::result<hauberk::position_t>& end) {
-      hauberk_error why{};
-      uint64_t position = 0;
-      report(&why, end, &position);
-      host->run([&] { then(context, position, &why); });
+    here->fence([host = here.host(), tell = completion_of(then, context)](const auto& end) {
+      host->run([&] { tell(end); });
     });
   });
 }
@@ -36,12 +32,8 @@ int hauberk_fence_async(hauberk_group* group, void (*then)(void*, uint64_t, cons
 int hauberk_leave_async(hauberk_group* group, int64_t timeout, void (*then)(void*, const hauberk_error*),
                         void* context, hauberk_error* error) {
   return on_group(group, error, [&](stay& here) {
-    expect_function(then, "then");
-    here->leave(patience(timeout), [host = here.host(), then, context](const hauberk::result<void>& end) {
-      hauberk_error why{};
-      report(&why, end);
-      host->run([&] { then(context, &why); });
-    });
+    here->leave(patience(timeout), [host = here.host(), tell = completion_of(then, context)](
+                                       const auto& end) { host->run([&] { tell(end); }); });
   });
 }
 

@@ -38,6 +38,26 @@ void expect_function(Function* given, const char* name) {
   if (given == nullptr) throw misuse{std::string(name) + " is NULL: a function is expected"};
 }
 
+/// Gives the end of a call to `then`, which the caller has to give.
+inline auto completion_of(void (*then)(void*, const hauberk_error*), void* context) {
+  expect_function(then, "then");
+  return [then, context](const result<void>& end) {
+    hauberk_error why{};
+    report(&why, end);
+    then(context, &why);
+  };
+}
+/// The same with a number. That is 0 after an error.
+inline auto completion_of(void (*then)(void*, std::uint64_t, const hauberk_error*), void* context) {
+  expect_function(then, "then");
+  return [then, context](const result<std::uint64_t>& end) {
+    hauberk_error why{};
+    std::uint64_t number = 0;
+    report(&why, end, &number);
+    then(context, number, &why);
+  };
+}
+
 /// `ask(group)` for a call that only succeeds or fails.
 template <typename Ask>
 int on_group(const hauberk_group* group, hauberk_error* error, Ask ask) noexcept {

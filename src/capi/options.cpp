@@ -10,10 +10,7 @@
 using namespace hauberk::capi;  // NOLINT(google-build-using-namespace): the calls are its face
 
 int hauberk_get_option(const char* options, const char* key, const char** value, hauberk_error* error) {
-  return lend_text(value, "value", error, [&] {
-    const hauberk::config parsed = config_of(options);
-    return must(parsed.get(text(key, "key")));
-  });
+  return lend_text(value, "value", error, [&] { return must(config_of(options).get(text(key, "key"))); });
 }
 
 int hauberk_load_options(const char* file, const char** options, hauberk_error* error) {

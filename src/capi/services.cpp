@@ -73,15 +73,6 @@ int open_service(decltype(&hauberk::service::start) start, const char* options,
   });
 }
 
-service::completion completion_of(void (*then)(void*, const hauberk_error*), void* context) {
-  expect_function(then, "then");
-  return [then, context](const result<void>& end) {
-    hauberk_error why;
-    report(&why, end);
-    then(context, &why);
-  };
-}
-
 service::until until_of(int what) {
   static_assert(static_cast<int>(service::until::ended) == HAUBERK_UNTIL_ENDED);
   if (what < 0 || what > HAUBERK_UNTIL_ENDED)
@@ -152,14 +143,7 @@ int hauberk_service_open_session_async(hauberk_service* service, int64_t timeout
                                        void (*then)(void*, uint64_t, const hauberk_error*), void* context,
                                        hauberk_error* error) {
   return on_service(service, error, [&](hauberk::service& here) {
-    expect_function(then, "then");
-    const auto tell = [then, context](const hauberk::result<std::uint64_t>& end) {
-      hauberk_error why;
-      uint64_t session = 0;
-      report(&why, end, &session);
-      then(context, session, &why);
-    };
-    return here.open_session_async(tell, patience(timeout));
+    return here.open_session_async(completion_of(then, context), patience(timeout));
   });
 }
 

@@ -195,7 +195,6 @@ int hauberk_write(hauberk_writer* to, const void* data, size_t size) {
       to->records->emplace_back(all.begin(), all.end());
     else
       to->snapshot->write(all.data(), static_cast<std::streamsize>(size));
-    return HAUBERK_OK;
   });
 }
 

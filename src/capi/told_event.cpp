@@ -84,20 +84,17 @@ void told_event::tell_guest(int kind, stream& one) {
   peer_ = one.peer();
   purpose_ = one.purpose();
   face_.kind = kind;
-  guest_ = {nullptr, peer_.c_str(), purpose_.c_str(), {history_.c_str(), 0}, {"", 0}};
+  guest_ = {nullptr, peer_.c_str(), purpose_.c_str(), {"", 0}, {"", 0}};
   guest_.stream = ledger::here().open(std::move(one));
   face_.guest = &guest_;
 }
 
-void told_event::fill(stream& one) {
-  history_.clear();
-  tell_guest(HAUBERK_EVENT_STREAM, one);
-}
+void told_event::fill(stream& one) { tell_guest(HAUBERK_EVENT_STREAM, one); }
 
 void told_event::fill(state_request& one) {
   history_ = to_string(one.at.history);
   tell_guest(HAUBERK_EVENT_STATE_REQUEST, one.to);
-  guest_.at.position = one.at.position;
+  guest_.at = {history_.c_str(), one.at.position};
   if (!one.has) return;
   had_history_ = to_string(one.has->history);
   guest_.has = {had_history_.c_str(), one.has->position};
