@@ -79,30 +79,27 @@ void certificate_files::handle_time() {
 void certificate_files::set_file(std::string tls::settings::*which, std::string path) {
   guard_.set_file(which, std::move(path));
   const std::lock_guard hold(watch_mutex_);
-  if (watch_ == nullptr) return;
-  watch_.reset();
-  watch_ = make_watch();
+  if (watch_) begin_watch({});
 }
 
 result<void> certificate_files::watch(bool wanted) {
   if (wanted && !guard_.current()->security)
     return error(errc::refused, "this group is plaintext (socket.ssl=no): it has no certificates to watch");
   const std::lock_guard hold(watch_mutex_);
-  if (wanted == (watch_ != nullptr)) return {};
-  watch_.reset();
-  if (wanted) watch_ = make_watch(record_.look());
+  if (!wanted) watch_.reset();
+  if (wanted && !watch_) begin_watch(record_.look());
   return {};
 }
 
 bool certificate_files::is_watching() {
   const std::lock_guard hold(watch_mutex_);
-  return watch_ != nullptr;
+  return watch_.has_value();
 }
 
-std::unique_ptr<file_watch> certificate_files::make_watch(std::string seen) {
-  return std::make_unique<file_watch>(
-      guard_.files(), [this] { load_what_changed(); }, std::chrono::seconds(1), settings_.sockets.threads,
-      std::move(seen));
+void certificate_files::begin_watch(std::string seen) {
+  const auto changed = [this] { load_what_changed(); };
+  watch_.emplace(guard_.files(), changed, std::chrono::seconds(1), settings_.sockets.threads,
+                 std::move(seen));
 }
 
 }  // namespace hauberk::engine

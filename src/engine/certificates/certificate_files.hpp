@@ -4,7 +4,6 @@
 
 #include <atomic>
 #include <functional>
-#include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -87,7 +86,7 @@ class certificate_files : engine_part {
  private:
   void load_what_changed();
   void note_refused(std::int64_t begins);
-  [[nodiscard]] std::unique_ptr<file_watch> make_watch(std::string seen = {});
+  void begin_watch(std::string seen);
 
   const submissions& submissions_;
   const std::function<void(std::uint64_t)> loaded_;
@@ -98,7 +97,7 @@ class certificate_files : engine_part {
   base::time_point retry_at_ = base::never;  // the strand's: to load what could not be loaded
 
   std::mutex watch_mutex_;
-  std::unique_ptr<file_watch> watch_;
+  std::optional<file_watch> watch_;
 };
 
 }  // namespace hauberk::engine

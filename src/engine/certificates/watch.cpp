@@ -8,37 +8,21 @@
 
 namespace hauberk::engine {
 
-file_watch::file_watch(std::vector<std::string> files, std::function<void()> changed,
-                       std::chrono::milliseconds period, const net::thread_source& from, std::string seen)
-    : files_(std::move(files)),
-      changed_(std::move(changed)),
-      period_(period),
-      seen_(seen.empty() ? state_of(files_) : std::move(seen)) {
-  thread_ = net::thread(from, "hauberk-watch", [this] { run(); });
-}
-
-file_watch::~file_watch() {
-  {
-    const std::lock_guard hold(mutex_);
-    is_ending_ = true;
-  }
-  ended_.notify_all();
-  thread_.join();
-}
-
-void file_watch::run() {
-  std::string before = state_of(files_);
-  std::unique_lock hold(mutex_);
-  while (!ended_.wait_for(hold, period_, [this] { return is_ending_; })) {
-    hold.unlock();
-    std::string now = state_of(files_);
-    if (now == before && now != seen_) {
-      seen_ = now;
-      changed_();
+file_watch::file_watch(const std::vector<std::string>& files, const std::function<void()>& changed,
+                       std::chrono::milliseconds period, const net::thread_source& from, std::string seen) {
+  if (seen.empty()) seen = state_of(files);
+  const std::shared_future<void> ended = ending_.get_future();
+  thread_ = net::thread(from, "hauberk-watch", [files, changed, period, seen, ended]() mutable {
+    std::string before = state_of(files);
+    while (ended.wait_for(period) == std::future_status::timeout) {
+      std::string now = state_of(files);
+      if (now == before && now != seen) {
+        seen = now;
+        changed();
+      }
+      before = std::move(now);
     }
-    before = std::move(now);
-    hold.lock();
-  }
+  });
 }
 
 std::string state_of(const std::vector<std::string>& files) {

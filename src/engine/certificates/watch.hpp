@@ -3,9 +3,8 @@
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
-#include <mutex>
+#include <future>
 #include <string>
 #include <vector>
 
@@ -20,24 +19,16 @@ class file_watch {
  public:
   /// `changed` is called on the watch's thread, and must not destroy it. `seen` is what `state_of` said when
   /// the files were loaded last; empty: that they are as they are now.
-  file_watch(std::vector<std::string> files, std::function<void()> changed,
+  file_watch(const std::vector<std::string>& files, const std::function<void()>& changed,
              std::chrono::milliseconds period = std::chrono::seconds(1), const net::thread_source& from = {},
              std::string seen = {});
   file_watch(const file_watch&) = delete;
   file_watch& operator=(const file_watch&) = delete;
   /// Waits for a call of `changed` that is under way.
-  ~file_watch();
+  ~file_watch() { ending_.set_value(); }
 
  private:
-  void run();
-
-  const std::vector<std::string> files_;
-  const std::function<void()> changed_;
-  const std::chrono::milliseconds period_;
-  std::mutex mutex_;
-  std::condition_variable ended_;
-  bool is_ending_ = false;
-  std::string seen_;  // as it was when the files were loaded last
+  std::promise<void> ending_;
   net::thread thread_;
 };
 
