@@ -102,7 +102,7 @@ result<protection_ptr> guard::put(protection_ptr& where, result<protection> made
 }
 
 // In its place, wherever that is by now: what was prepared may have come into force meanwhile, or be dropped.
-std::uint64_t guard::replace(const protection_ptr& before, protection&& made) {
+std::uint64_t guard::replace(const protection_ptr& before, protection made) {
   const std::lock_guard hold(mutex_);
   made.number = ++newest_;
   const auto renewed = std::make_shared<const protection>(std::move(made));
@@ -123,14 +123,14 @@ result<protection_ptr> guard::load(const std::string& policy_text) {
 }
 
 // By the policy in force, with the anchors that are on file.
-result<guard::reread> guard::read_again(const protection& before, bool is_asked) const {
+result<guard::reloaded> guard::read_again(const protection& before, bool is_asked) const {
   auto wanted = settings_for(before.policy_text, before.policy_text);
   if (!wanted) return wanted.error();
   common_settings wide = *wanted;
   wide.security.anchors.clear();
   auto made = make(wide);
   if (!made) return made.error();
-  reread found;
+  reloaded found;
   if (made->security) found.on_file = made->security->anchors_on_file();
   if (made->policy_text != before.policy_text) {
     found.proposal = is_asked ? made->policy_text : without_dropped(made->policy_text);
@@ -143,7 +143,7 @@ result<guard::reread> guard::read_again(const protection& before, bool is_asked)
     if (!made) made = make(*wanted);
   }
   if (made)
-    found.made = std::move(*made);
+    found.now = std::make_shared<const protection>(std::move(*made));
   else
     found.obstacle = made.error().text;
   return found;
@@ -152,12 +152,9 @@ result<guard::reread> guard::read_again(const protection& before, bool is_asked)
 result<guard::reloaded> guard::try_reload() {
   const std::lock_guard one_at_a_time(loading_);
   const auto [before, next] = both();
-  auto read = read_again(*before, true);
-  if (!read) return read.error();
-  if (next != nullptr)
+  auto found = read_again(*before, true);
+  if (found && next != nullptr)
     if (const auto again = make(next->policy_text, before->policy_text); !again) return again.error();
-  reloaded found{nullptr, std::move(read->obstacle), std::move(read->proposal)};
-  if (read->made) found.now = std::make_shared<const protection>(std::move(*read->made));
   return found;
 }
 
@@ -165,54 +162,46 @@ result<guard::reloaded> guard::try_reload() {
 result<guard::reloaded> guard::reload(bool is_asked) {
   const std::lock_guard one_at_a_time(loading_);
   const auto [before, next] = both();
-  auto read = read_again(*before, is_asked);
-  if (!read) return read.error();
+  auto found = read_again(*before, is_asked);
+  if (!found) return found;
   if (is_asked) forget_dropped();
   {
     const std::lock_guard hold(mutex_);
-    file_anchors_ = std::move(read->on_file);
+    file_anchors_ = found->on_file;
   }
-  reloaded found{nullptr, std::move(read->obstacle), std::move(read->proposal)};
-  if (!read->made) return found;
+  if (found->now == nullptr) return found;
   std::optional<protection> again;
   if (next != nullptr) {
     auto loaded = make(next->policy_text, before->policy_text);
     if (!loaded) return loaded.error();
     again = std::move(*loaded);
   }
-  replace(before, std::move(*read->made));
+  replace(before, *found->now);
   if (again) replace(next, std::move(*again));  // its links have to be newer than those of what is in force
-  found.now = current();
-  if (found.proposal == found.now->policy_text) found.proposal.clear();
+  found->now = current();
+  if (found->proposal == found->now->policy_text) found->proposal.clear();
   follow_lists();
   return found;
 }
 
-result<guard::proposal> guard::propose(const std::function<result<void>(common_settings&)>& edit) {
+result<guard::proposal> guard::propose(const wish& options) {
   const std::lock_guard one_at_a_time(loading_);
   const protection_ptr before = current();
   auto wanted = settings_for(before->policy_text, before->policy_text);
   if (!wanted) return wanted.error();
-  if (auto done = edit(*wanted); !done) return done.error();
+  for (const auto& [key, value] : options)
+    if (auto done = settings_.set_common(*wanted, key, value); !done) return done.error();
+  // A plaintext policy has no place for them: they would be forgotten.
+  for (const auto& [key, value] : options)
+    if (!wanted->is_encrypted && key.starts_with("socket.ssl_") && key != "socket.ssl_compression")
+      return error(errc::bad_option, "option " + key +
+                                         " has no effect in a plaintext group: set it together "
+                                         "with socket.ssl=yes, or afterwards");
   if (wanted->security.anchors.empty()) forget_dropped();  // asked for as they are on file
   if (before->security && !wanted->is_encrypted) return no_way_back();
   auto made = make(*wanted);
   if (!made) return made.error();
   return proposal{std::move(made->policy_text), before->policy_text};
-}
-
-result<guard::proposal> guard::propose(const wish& wanted) {
-  return propose([&](common_settings& to) -> result<void> {
-    for (const auto& [key, value] : wanted)
-      if (auto done = settings_.set_common(to, key, value); !done) return done;
-    // A plaintext policy has no place for them: they would be forgotten.
-    for (const auto& [key, value] : wanted)
-      if (!to.is_encrypted && key.starts_with("socket.ssl_") && key != "socket.ssl_compression")
-        return error(errc::bad_option, "option " + key +
-                                           " has no effect in a plaintext group: set it together "
-                                           "with socket.ssl=yes, or afterwards");
-    return {};
-  });
 }
 
 result<replica::change> guard::proposal::as_change(bool is_trial, const replica::view& in) const {

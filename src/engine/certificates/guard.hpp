@@ -6,7 +6,6 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -52,6 +51,7 @@ class guard {
     protection_ptr now;    ///< in force; nothing while the files need other anchors than are in force
     std::string obstacle;  ///< then: why
     std::string proposal;  ///< the policy with the anchors that are on file, where it is another one
+    std::vector<base::anchor_id> on_file;
   };
   /// Reads the files again, for the policy in force. The anchors are the group's to change, and what is on
   /// file goes into force without them if it can. What is prepared is made again with them. Errors: as
@@ -66,11 +66,9 @@ class guard {
     /// member that has not followed the group yet has to look again.
     [[nodiscard]] result<replica::change> as_change(bool is_trial, const replica::view& in) const;
   };
-  /// What the policy in force becomes by `edit`, if this node can carry it out. Errors: those of `edit` and
-  /// of `load`, refused.
-  result<proposal> propose(const std::function<result<void>(common_settings&)>& edit);
-  /// The same with these options as somebody wants them.
-  result<proposal> propose(const wish& wanted);
+  /// What the policy in force becomes with these options, if this node can carry it out. Errors: as `load`,
+  /// refused.
+  result<proposal> propose(const wish& options);
   /// False when another policy than `than` is not in force by then. Never on the engine's strand.
   bool wait_for_another(const std::string& than, std::chrono::steady_clock::time_point until);
 
@@ -178,14 +176,9 @@ class guard {
   [[nodiscard]] result<void> check_dropped(const std::string& policy_text) const;
   [[nodiscard]] std::string without_dropped(const std::string& policy_text) const;
   void forget_dropped();
-  struct reread {
-    std::optional<protection> made;  ///< nothing: see `reloaded::obstacle`
-    std::string obstacle, proposal;
-    std::vector<base::anchor_id> on_file;
-  };
-  [[nodiscard]] result<reread> read_again(const protection& before, bool is_asked) const;
+  [[nodiscard]] result<reloaded> read_again(const protection& before, bool is_asked) const;
   result<protection_ptr> put(protection_ptr& where, result<protection> made);
-  std::uint64_t replace(const protection_ptr& before, protection&& made);
+  std::uint64_t replace(const protection_ptr& before, protection made);
   [[nodiscard]] std::vector<base::buffer> told() const;
   void follow_lists();
   void tell_lost(const told_list& one) const;

@@ -30,6 +30,14 @@ class guarding : public testing::Test {
     how_.common = with;
     return made_.emplace(how_);
   }
+  /// With an option that has this effect.
+  result<guard::proposal> propose(void (*edit)(common_settings&)) {
+    how_.set_common = [edit](common_settings& to, const std::string&, const std::string&) {
+      edit(to);
+      return result<void>();
+    };
+    return made_->propose({{"option", "value"}});
+  }
   std::string bundle(const std::vector<std::string>& files) {
     std::string path = dir_ / "bundle.pem", command = "cat";
     for (const std::string& one : files) command += " " + one;
@@ -99,10 +107,7 @@ TEST(edits, what_the_group_agreed_on_is_undone_by_no_edit_of_something_else) {
 TEST_F(guarding, what_is_prepared_stands_beside_what_is_in_force_until_it_is_decided) {
   guard& all = make(encrypted(files_));
   const std::string old = (*all.load())->policy_text;
-  const auto wanted = all.propose([](common_settings& to) {
-    to.security.rules = tls::profile::strict;
-    return result<void>();
-  });
+  const auto wanted = propose([](common_settings& to) { to.security.rules = tls::profile::strict; });
   ASSERT_TRUE(wanted) << wanted.error().text;
   EXPECT_THAT(wanted->text, HasSubstr("socket.ssl_groups=P-256:P-384\n"))
       << "the default follows the profile";
@@ -128,20 +133,14 @@ TEST_F(guarding, there_is_no_way_back_to_plaintext) {
   plain.is_encrypted = false;
   guard& all = make(plain);
   const std::string before = (*all.load())->policy_text;
-  const auto wanted = all.propose([](common_settings& to) {
-    to.is_encrypted = true;
-    return result<void>();
-  });
+  const auto wanted = propose([](common_settings& to) { to.is_encrypted = true; });
   ASSERT_TRUE(wanted) << wanted.error().text;
   ASSERT_TRUE(all.prepare(wanted->text));
   all.activate();
   const auto back = all.prepare(before);
   ASSERT_FALSE(back);
   EXPECT_THAT(back.error().text, HasSubstr("there is no way back"));
-  const auto wish = all.propose([](common_settings& to) {
-    to.is_encrypted = false;
-    return result<void>();
-  });
+  const auto wish = propose([](common_settings& to) { to.is_encrypted = false; });
   EXPECT_FALSE(wish);
 }
 
