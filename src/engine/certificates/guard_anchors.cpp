@@ -160,9 +160,7 @@ bool guard::has_new_files() {
   const std::string state = state_of(files());
   const protection_ptr now = current();
   const std::lock_guard hold(mutex_);
-  if (state == now->files || state == looked_at_) return false;
-  looked_at_ = state;
-  return true;
+  return state != now->files && std::exchange(looked_at_, state) != state;
 }
 
 }  // namespace hauberk::engine

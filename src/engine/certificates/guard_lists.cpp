@@ -3,6 +3,7 @@
 #include <ctime>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "engine/certificates/guard.hpp"
 
@@ -123,31 +124,26 @@ guard::judged_list guard::learn(const base::buffer& list, const std::string& tel
   const std::lock_guard one_at_a_time(loading_);
   const faces has = both();
   std::optional<tls::revocation_list> good;
-  judged_list made{judgement::forged, {}, "is of no CA that is trusted here", 0};
+  std::string reason = "is of no CA that is trusted here";
   for (const protection_ptr& each : has.encrypted()) {
     auto judged = each->security->judge_list(list, std::time(nullptr));
     if (judged) {
       good = std::move(*judged);
     } else {
-      made.reason = judged.error().text;
-      if (judged.error().code == errc::refused) continue;
-      made.what = judgement::declined;
-      return made;
+      reason = judged.error().text;
+      if (judged.error().code != errc::refused) return {judgement::declined, {}, reason};
     }
   }
-  if (!good) return made;
+  if (!good) return {judgement::forged, {}, reason};
   const lists_t known = lists();
   const tls::revocation_list* const before = tls::find_list(known, good->id.issuer);
-  made = {judgement::known, good->id, {}, 0};
-  if (before != nullptr && !is_newer(good->id, before->id)) return made;
-  if (!fits(known, *good)) {
-    made.what = judgement::declined;
-    made.reason = tls::list_words(*good) +
-                  " is beyond what a node takes from others: " + std::to_string(base::limits::lists_max) +
-                  " lists with " + std::to_string(base::limits::lists_bytes_max) +
-                  " bytes; put it into socket.ssl_crl here";
-    return made;
-  }
+  if (before != nullptr && !is_newer(good->id, before->id)) return {judgement::known, good->id};
+  if (!fits(known, *good))
+    return {judgement::declined, good->id,
+            fmt::format("{} is beyond what a node takes from others: {} lists with {} bytes; put it into "
+                        "socket.ssl_crl here",
+                        tls::list_words(*good), base::limits::lists_max, base::limits::lists_bytes_max)};
+  judged_list made{judgement::taken, good->id};
   std::vector<base::buffer> all;
   {
     const std::lock_guard hold(mutex_);
@@ -167,7 +163,6 @@ guard::judged_list guard::learn(const base::buffer& list, const std::string& tel
                                             tls::list_words(good->id) +
                                             ", which is in force: put that one into the file");
   follow_lists();
-  made.what = judgement::taken;
   return made;
 }
 

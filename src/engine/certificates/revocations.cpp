@@ -56,19 +56,11 @@ void revocations::hear_judged(net::connection_id from, const guard::judged_list&
 
 /// Errors: refused, with what the teller has to hear.
 result<void> revocations::tell_spread(net::connection_id from, const guard::judged_list& what) {
-  switch (what.what) {
-    case guard::judgement::taken:
-    case guard::judgement::known:
-      return spread_.handle_good(strand_.now, from, what.id);
-    case guard::judgement::declined: {
-      const auto is_first = spread_.handle_declined(strand_.now, from);
-      if (!is_first) return is_first.error();
-      if (*is_first) link_log_.say("a revocation list that a peer has is not taken: " + what.reason);
-      return {};
-    }
-    case guard::judgement::forged:
-      return spread_.handle_forged(strand_.now, from, what.reason);
-  }
+  if (what.what == guard::judgement::forged) return spread_.handle_forged(strand_.now, from, what.reason);
+  if (what.what != guard::judgement::declined) return spread_.handle_good(strand_.now, from, what.id);
+  const auto is_first = spread_.handle_declined(strand_.now, from);
+  if (!is_first) return is_first.error();
+  if (*is_first) link_log_.say("a revocation list that a peer has is not taken: " + what.reason);
   return {};
 }
 
@@ -95,10 +87,8 @@ void revocations::handle_time() {
     review_at_ = base::never;
     strand_.transport->review();
   }
-  if (strand_.now >= spread_.next_deadline()) {
-    spread_.handle_time(strand_.now);
-    say();
-  }
+  spread_.handle_time(strand_.now);
+  say();
 }
 
 void revocations::handle_up(net::connection_id id, const std::string& name) {
