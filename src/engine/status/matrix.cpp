@@ -24,6 +24,10 @@ bool agree(const mesh::told_link& one, const mesh::told_link& other) {
          (one.group == other.group || one.group.empty() || other.group.empty());
 }
 
+bool is_member(const replica::view* members, const uuid& process) {
+  return members != nullptr && members->find_process(process) != nullptr;
+}
+
 }  // namespace
 
 std::vector<link_cell> cells_of(const link_knowledge& from, const std::vector<uuid>& among) {
@@ -55,18 +59,14 @@ void matrix::use(const uuid& process, net::connection_id id) {
   const auto at = up_.find(id);
   if (at == up_.end()) return;
   used_.insert_or_assign(process, at->second);
-  change_own_row();
+  known_.reset();
+  report_again();
 }
 
 void matrix::leave(const uuid& process) {
   const auto gone = used_.extract(process);
   if (!gone) return;
   if (gone.mapped().shown) last_shown_[process] = gone.mapped().shown;
-  has_left_ = true;
-  change_own_row();
-}
-
-void matrix::change_own_row() {
   known_.reset();
   report_again();
 }
@@ -81,12 +81,10 @@ void matrix::set_own(const uuid& self, const tls::certificate* shown) {
 // too many, members go first.
 void matrix::hear(const uuid& from, mesh::link_report&& what, const replica::view* members) {
   if (!used_.contains(from)) return;
-  const auto is_member = [&](const uuid& one) {
-    return members != nullptr && members->find_process(one) != nullptr;
-  };
   if (told_.size() >= base::limits::members_max && !told_.contains(from)) {
-    const auto stranger = std::ranges::find_if(told_, [&](const auto& one) { return !is_member(one.first); });
-    if (!is_member(from) || stranger == told_.end()) return;
+    const auto stranger =
+        std::ranges::find_if(told_, [&](const auto& one) { return !is_member(members, one.first); });
+    if (!is_member(members, from) || stranger == told_.end()) return;
     told_.erase(stranger);
   }
   std::set<uuid> seen{uuid{}, from};
@@ -97,10 +95,9 @@ void matrix::hear(const uuid& from, mesh::link_report&& what, const replica::vie
 
 void matrix::tidy(const replica::view* members) {
   const auto is_outdated = [&](const auto& one) {
-    return used_.contains(one.first) || members == nullptr || members->find_process(one.first) == nullptr;
+    return used_.contains(one.first) || !is_member(members, one.first);
   };
   if (std::erase_if(last_shown_, is_outdated) != 0) known_.reset();
-  if (!std::exchange(has_left_, false)) return;
   if (std::erase_if(told_, [&](const auto& one) { return !used_.contains(one.first); }) != 0) known_.reset();
 }
 
@@ -109,12 +106,10 @@ std::optional<mesh::link_report> matrix::next_report(base::time_point now, const
   due_ = base::never;
   earliest_ = now + report_gap;
   mesh::link_report made;
-  for (const bool wanted : {true, false}) {  // members first
-    for (const auto& [process, one] : used_) {
-      const bool is_member = members != nullptr && members->find_process(process) != nullptr;
-      if (is_member == wanted && made.mine.size() < base::limits::members_max) made.mine.push_back(one.is);
-    }
-  }
+  for (const bool wanted : {true, false})  // members first
+    for (const auto& [process, one] : used_)
+      if (is_member(members, process) == wanted && made.mine.size() < base::limits::members_max)
+        made.mine.push_back(one.is);
   return made;
 }
 

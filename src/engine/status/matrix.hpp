@@ -77,7 +77,6 @@ class matrix {
     mesh::told_link is;
     std::shared_ptr<const tls::certificate> shown;
   };
-  void change_own_row();
 
   uuid self_;
   std::optional<std::uint8_t> segment_;
@@ -86,7 +85,6 @@ class matrix {
   std::map<uuid, connection> used_;
   std::map<uuid, std::shared_ptr<const tls::certificate>> last_shown_;  // by members without a link
   std::map<uuid, std::shared_ptr<const mesh::link_report>> told_;       // by others
-  bool has_left_ = false;                                               // one of these, perhaps
   base::time_point due_ = base::never;                                  // the next report
   base::time_point earliest_{};                                         // the one after it
   link_knowledge_ptr known_;                                            // null = to be made anew

@@ -51,10 +51,8 @@ std::optional<std::uint8_t> numbers::own_weight() const {
 void numbers::tell_awaited() {
   constexpr auto awaited_words_gap = std::chrono::seconds(10);
   const uuid& whom = count.group.waits_for;
-  if (whom.is_nil() || whom == awaited_ || strand_.now < awaited_told_at_ + awaited_words_gap) {
-    if (whom.is_nil()) awaited_ = {};
-    return;
-  }
+  if (whom.is_nil()) awaited_ = {};
+  if (whom == awaited_ || strand_.now < awaited_told_at_ + awaited_words_gap) return;
   const bool is_lasting =
       awaited_told_at_ != base::time_point{} && strand_.now < awaited_told_at_ + 3 * awaited_words_gap;
   if (is_lasting) awaited_ = whom;
