@@ -38,11 +38,10 @@ void anchor_proposals::look_at_files() {
 void anchor_proposals::hear_of_files(bool are_new) {
   is_looking_ = false;
   if (are_new) return want(true);
-  if (!is_wanted_ && strand_.now >= refused_until_) want(false);
+  if (due_ == base::never && strand_.now >= refused_until_) want(false);
 }
 
 void anchor_proposals::want(bool alone) {
-  is_wanted_ = true;
   alone_ = alone;
   due_ = strand_.now;
   pause_ = retry_min;
@@ -50,14 +49,14 @@ void anchor_proposals::want(bool alone) {
 
 // In the primary component, between two changes of the policy.
 void anchor_proposals::ask() {
-  if (!is_wanted_ || is_asked_ || strand_.now < due_ || strand_.is_out) return;
+  if (is_asked_ || strand_.now < due_ || strand_.is_out) return;
   const auto view = strand_.replica->current_view();
   const protection_ptr now = guard_.current();
   if (!strand_.is_primary || !view || !view->policy.prepared.empty() || view->policy.text != now->policy_text)
     return;
   std::string text = guard_.with_file_anchors(alone_);
   if (text == now->policy_text || text.size() > base::limits::policy_bytes_max) {
-    is_wanted_ = false;
+    due_ = base::never;
     return;
   }
   settings_.log(base::level::info,
@@ -70,14 +69,14 @@ void anchor_proposals::ask() {
 void anchor_proposals::hear(const result<std::string>& answer) {
   is_asked_ = false;
   if (answer) {
-    is_wanted_ = false;
+    due_ = base::never;
   } else if (!is_final(answer.error())) {
     due_ = strand_.now + pause_;
     pause_ = std::min<base::duration>(4 * pause_, retry_max);
   } else if (std::exchange(alone_, false)) {
     due_ = strand_.now;  // what cannot be taken out yet stays beside what is new
   } else {
-    is_wanted_ = false;
+    due_ = base::never;
     refused_until_ = strand_.now + refusal_gap;
     settings_.log(
         base::level::warning,

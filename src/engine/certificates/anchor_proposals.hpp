@@ -25,7 +25,7 @@ class anchor_proposals : engine_part {
   /// Asks the group for it as soon as that can be: in each run.
   void ask();
   [[nodiscard]] base::time_point next_deadline() const {
-    return is_wanted_ && !is_asked_ && due_ > strand_.now ? due_ : base::never;
+    return !is_asked_ && due_ > strand_.now ? due_ : base::never;
   }
 
  private:
@@ -34,12 +34,12 @@ class anchor_proposals : engine_part {
   changes& changes_;
   certificate_files& files_;
 
-  bool is_wanted_ = false, alone_ = false;
-  bool is_asked_ = false;  // a change is under way
-  base::time_point due_{}, refused_until_{};
-  base::duration pause_{};   // before it is asked again
-  bool is_looking_ = false;  // at the files, off the strand
-  base::time_point look_at_{};
+  bool alone_ = false;
+  bool is_asked_ = false;               // a change is under way
+  base::time_point due_ = base::never;  // never while nothing is wanted
+  base::duration pause_{};              // before it is asked again
+  bool is_looking_ = false;             // at the files, off the strand
+  base::time_point look_at_{}, refused_until_{};
 };
 
 }  // namespace hauberk::engine

@@ -9,10 +9,10 @@ namespace hauberk::engine {
 
 // In the primary component, between two changes of the policy.
 void timing_proposal::ask(bool is_edited) {
-  if (!is_open_ || !strand_.is_primary || strand_.is_out || strand_.now < due_) return;
+  if (!strand_.is_primary || strand_.is_out || strand_.now < due_) return;
   const auto view = strand_.replica->current_view();
   if (!view || !view->policy.prepared.empty()) return;
-  is_open_ = false;
+  due_ = base::never;
   std::string wanted = with_timing(view->policy.text, policy_of(settings_.common, std::nullopt));
   if (wanted == view->policy.text) return;
   const std::string difference = "the configuration has other timeouts than the cluster (" +
@@ -27,9 +27,9 @@ void timing_proposal::ask(bool is_edited) {
 void timing_proposal::hear(const result<std::string>& answer) {
   constexpr int tries_max = 5;
   if (answer || answer.error().code == errc::closed) return;
-  is_open_ = ++tries_ < tries_max;
-  due_ = strand_.now + tries_ * std::chrono::seconds(2);
-  if (!is_open_)
+  if (++tries_ < tries_max)
+    due_ = strand_.now + tries_ * std::chrono::seconds(2);
+  else
     settings_.log(base::level::warning,
                   "the cluster keeps its timeouts: " + answer.error().text + statement());
 }

@@ -13,13 +13,13 @@ namespace hauberk::engine {
 class timing_proposal : engine_part {
  public:
   timing_proposal(strand& strand, changes& changes)
-      : engine_part(strand), changes_(changes), is_open_(settings_.follows_timing) {}
+      : engine_part(strand),
+        changes_(changes),
+        due_(settings_.follows_timing ? base::time_point() : base::never) {}
 
   /// In each run. `is_edited`: see `policy_steps::is_timing_edited`.
   void ask(bool is_edited);
-  [[nodiscard]] base::time_point next_deadline() const {
-    return is_open_ && due_ > strand_.now ? due_ : base::never;
-  }
+  [[nodiscard]] base::time_point next_deadline() const { return due_ > strand_.now ? due_ : base::never; }
 
  private:
   void hear(const result<std::string>& answer);
@@ -27,9 +27,8 @@ class timing_proposal : engine_part {
 
   changes& changes_;
 
-  bool is_open_;  // neither settled nor on its way
   int tries_ = 0;
-  base::time_point due_{};
+  base::time_point due_;  // never while it is settled or on its way
 };
 
 }  // namespace hauberk::engine
