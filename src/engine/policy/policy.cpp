@@ -38,6 +38,15 @@ constexpr std::array<std::pair<std::string_view, base::duration group_timing::*>
     {{"evs.keepalive_period", &group_timing::keepalive_period},
      {"evs.suspect_timeout", &group_timing::suspect_timeout}}};
 
+/// `text` with that value of `key`, or without the key. A text that is no policy stays as it is.
+std::string with_value(std::string_view text, std::string_view key, const std::optional<std::string>& value) {
+  auto made = tls::read_policy(text);
+  if (!made) return std::string(text);
+  made->erase(std::string(key));
+  if (value) made->emplace(key, *value);
+  return tls::policy_text_of(*made);
+}
+
 }  // namespace
 
 result<wish> read_wish(std::string_view text) {
@@ -107,12 +116,7 @@ result<common_settings> with_policy(common_settings local, std::string_view text
   return local;
 }
 
-std::string without_anchors(std::string_view text) {
-  auto read = tls::read_policy(text);
-  if (!read) return {};
-  if (const auto at = read->find(anchors_key); at != read->end()) read->erase(at);
-  return tls::policy_text_of(*read);
-}
+std::string without_anchors(std::string_view text) { return with_value(text, anchors_key, std::nullopt); }
 
 std::string with_edits(std::string_view known, std::string_view before, std::string_view now) {
   auto made = tls::read_policy(known), was = tls::read_policy(before), is = tls::read_policy(now);
@@ -151,19 +155,13 @@ std::string with_timing(std::string_view text, std::string_view from) {
 }
 
 std::string with_durability(std::string_view text, std::string_view from) {
-  auto made = tls::read_policy(text);
-  if (!made) return std::string(text);
-  made->erase(std::string(durable_key));
-  if (replica::wants_durability(from)) made->emplace(durable_key, "yes");
-  return tls::policy_text_of(*made);
+  if (replica::wants_durability(from)) return with_value(text, durable_key, "yes");
+  return with_value(text, durable_key, std::nullopt);
 }
 
 std::string as_stated(std::string_view configured, bool follows_durability) {
-  auto made = tls::read_policy(configured);
-  if (!made) return std::string(configured);
-  made->emplace(durable_key, "no");  // unless it says yes
-  if (follows_durability) made->erase(std::string(durable_key));
-  return tls::policy_text_of(*made);
+  if (follows_durability) return with_value(configured, durable_key, std::nullopt);
+  return with_value(configured, durable_key, replica::wants_durability(configured) ? "yes" : "no");
 }
 
 std::vector<std::string> anchors_of(std::string_view text) {
@@ -174,10 +172,7 @@ std::vector<std::string> anchors_of(std::string_view text) {
 }
 
 std::string with_anchor_list(std::string_view text, const std::set<std::string>& fingerprints) {
-  auto made = tls::read_policy(text);
-  if (!made) return std::string(text);
-  made->insert_or_assign(std::string(anchors_key), base::join(fingerprints, ","));
-  return tls::policy_text_of(*made);
+  return with_value(text, anchors_key, base::join(fingerprints, ","));
 }
 
 bool is_encrypted(std::string_view text) {
