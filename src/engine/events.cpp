@@ -112,11 +112,10 @@ void core::deliver(replica::view_event& one) {
 void core::evict_flapping(const replica::view& now) {
   for (const replica::member& lost : flapping_.hear(strand_.now, now)) {
     if (strand_.replica->current().as != replica::role::leader) continue;
+    const std::string why =
+        fmt::format("lost {} times within an hour (evs.auto_evict)", flapping_.losses_max);
     const replica::member* back = strand_.replica->newest_view()->find_name(lost.name);
-    changes_.ask(replica::eviction{back == nullptr ? lost.seat : back->seat, lost.name,
-                                   "lost " + std::to_string(flapping_.losses_max()) +
-                                       " times within an hour (evs.auto_evict)"},
-                 {});
+    changes_.ask(replica::eviction{back == nullptr ? lost.seat : back->seat, lost.name, why}, {});
   }
 }
 
@@ -201,12 +200,10 @@ void core::deliver(replica::farewell_event& one) {
   }
   broadcasts_.end();
   // Who was never in hears why from `join`, which may go on with a copy of the state.
-  settings_.log(
-      one.reason == errc::ok || !waits_.was_primary() ? base::level::info : base::level::error,
-      "out of the group: " + (one.reason == errc::ok
-                                  ? std::string("left as it was told; start this node to bring it back")
-                                  : one.text),
-      {{"farewell", one.reason == errc::ok ? "left" : "out"}});
+  const bool has_left = one.reason == errc::ok;
+  const std::string why = has_left ? "left as it was told; start this node to bring it back" : one.text;
+  settings_.log(has_left || !waits_.was_primary() ? base::level::info : base::level::error,
+                "out of the group: " + why, {{"farewell", has_left ? "left" : "out"}});
   is_ended_ = true;
   delivery_.stage(std::move(one));
 }

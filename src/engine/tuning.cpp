@@ -119,7 +119,7 @@ void core::use(const settings& wanted) {
   roster_.use(wanted);
   strand_.mesh->tune(strand_.now, wanted.meshing);
   past_.own.use(tuned_.batch_delay);
-  flapping_.set_losses_max(wanted.losses_max);
+  flapping_.losses_max = wanted.losses_max;
   strand_.transport->set_dial_timeout(wanted.sockets.dial_timeout);
   submissions_.set_limits(wanted.replication.send_window_bytes,
                           wanted.broadcast_bytes_max.value_or(wanted.replication.payload_bytes_max));

@@ -11,13 +11,13 @@
 
 namespace hauberk::engine {
 
-class changes {
+class changes : engine_part {
  public:
   using answer_t = std::function<void(result<std::string>)>;
   /// Makes a change of the view in force.
   using maker_t = std::function<result<replica::change>(const replica::view&)>;
 
-  explicit changes(strand& strand) : strand_(strand) {}
+  using engine_part::engine_part;
 
   /// `then` hears once what came of it, and may be empty.
   void ask(replica::change what, answer_t then);
@@ -33,7 +33,6 @@ class changes {
     answer_t then;
   };
 
-  strand& strand_;
   std::map<std::uint64_t, change> open_;  // by number
   std::uint64_t newest_ = 0;
 };

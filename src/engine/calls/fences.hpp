@@ -14,11 +14,11 @@
 
 namespace hauberk::engine {
 
-class fences {
+class fences : engine_part {
  public:
   using answer_t = std::function<void(result<position_t>)>;
 
-  explicit fences(strand& strand) : strand_(strand) {}
+  using engine_part::engine_part;
 
   // Any thread.
 
@@ -42,8 +42,6 @@ class fences {
 
  private:
   void hand_on();
-
-  strand& strand_;
 
   /// As the replica last said it, for callers on any thread; times as the clock counts them.
   struct {

@@ -17,18 +17,18 @@ class flapping {
  public:
   static constexpr base::duration period = std::chrono::hours(1);
 
-  /// `losses_max` = 0: nobody is ever lost too often.
-  explicit flapping(std::size_t losses_max) : losses_max_(losses_max) {}
+  /// `most` = 0: nobody is ever lost too often.
+  explicit flapping(std::size_t most) : losses_max(most) {}
 
   /// For every view while this node is a member. Returns whom it lost once too often; then counts them anew.
   std::vector<replica::member> hear(base::time_point now, const replica::view& what) {
     std::vector<replica::member> too_often;
-    if (losses_max_ == 0) return too_often;
+    if (losses_max == 0) return too_often;
     for (const replica::member& lost : what.lost) {
       std::vector<base::time_point>& times = losses_[lost.name];
       times.push_back(now);
       std::erase_if(times, [&](base::time_point at) { return at <= now - period; });
-      if (times.size() < losses_max_) continue;
+      if (times.size() < losses_max) continue;
       too_often.push_back(lost);
       losses_.erase(lost.name);
     }
@@ -36,12 +36,10 @@ class flapping {
     return too_often;
   }
 
-  [[nodiscard]] std::size_t losses_max() const { return losses_max_; }
-  /// In force from the next loss on. While it was 0 nothing was counted.
-  void set_losses_max(std::size_t wanted) { losses_max_ = wanted; }
+  /// A change is in force from the next loss on. While it was 0 nothing was counted.
+  std::size_t losses_max;
 
  private:
-  std::size_t losses_max_;
   std::map<std::string, std::vector<base::time_point>> losses_;  // by name, within the period
 };
 

@@ -15,11 +15,11 @@
 
 namespace hauberk::engine {
 
-class sending {
+class sending : engine_part {
  public:
   /// `run_again` asks for another run of the strand.
   sending(strand& strand, links& links, std::function<void()> run_again)
-      : strand_(strand), links_(links), run_again_(std::move(run_again)) {}
+      : engine_part(strand), links_(links), run_again_(std::move(run_again)) {}
 
   /// The transport's threads. False: the strand has to be told.
   bool note_written(const link_written& one);
@@ -37,7 +37,6 @@ class sending {
   [[nodiscard]] bool is_packed_later(const replica::envelope& message) const;
   void pack_later(const replica::send& one);
 
-  strand& strand_;
   links& links_;
   const std::function<void()> run_again_;
   wire::compression compression_;   // in force

@@ -44,10 +44,10 @@ bool visitors::hear(net::connection_id id, const std::vector<wire::message>& bat
 
 void visitors::hear(net::connection_id id, visitor& who, const wire::message& said) {
   const auto* wanted = std::get_if<mesh::visitor_request>(&said);
-  if (wanted == nullptr || who.has_asked)
+  if (wanted == nullptr || who.wanted)
     return strand_.transport->close(
         id, error(errc::refused, "a hauberk command sends one request, and nothing else"));
-  who.has_asked = true;
+  who.wanted = *wanted;
   if (wanted->asks_links && wanted->options == wire::settings_wanted) return tell_settings(id);
   if (wanted->asks_links && wanted->options == wire::node_report_wanted) say(id, report_.make());
   if (wanted->asks_links) return tell_matrix(id);
@@ -57,7 +57,6 @@ void visitors::hear(net::connection_id id, visitor& who, const wire::message& sa
     return change_member(id, who, *read, wanted->is_trial);
   settings_.log(base::level::info, "the hauberk command of " + who.name + " asks for " +
                                        (wanted->is_trial ? "a trial of " : "") + "a new policy");
-  who.wanted = *wanted;
   change_policy(id, who);
 }
 
@@ -92,7 +91,7 @@ void visitors::change_member(net::connection_id id, const visitor& who, const wi
 void visitors::change_policy(net::connection_id id, visitor& who) {
   who.waits = false;
   strand_.work_beside(
-      [this, options = who.wanted.options] {
+      [this, options = who.wanted->options] {
         const auto read = read_wish(options);
         return read ? guard_.propose(*read) : result<guard::proposal>(read.error());
       },
@@ -101,7 +100,7 @@ void visitors::change_policy(net::connection_id id, visitor& who) {
         if (at == all_.end()) return;  // it has gone
         if (!made) return answer(id, made.error());
         ask_group(id,
-                  [&](const replica::view& in) { return made->as_change(at->second.wanted.is_trial, in); });
+                  [&](const replica::view& in) { return made->as_change(at->second.wanted->is_trial, in); });
       });
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -43,8 +44,7 @@ class visitors : engine_part {
   struct visitor {
     std::string name;
     std::string change_refusal;  // empty: it may change the group
-    bool has_asked = false;
-    mesh::visitor_request wanted{};
+    std::optional<mesh::visitor_request> wanted{};
     int tries = 0;       // made again, since the policy was changed meanwhile
     bool waits = false;  // for this node to follow the group
   };
