@@ -51,7 +51,7 @@ class guard {
     protection_ptr now;    ///< in force; nothing while the files need other anchors than are in force
     std::string obstacle;  ///< then: why
     std::string proposal;  ///< the policy with the anchors that are on file, where it is another one
-    std::vector<base::anchor_id> on_file;
+    std::vector<base::anchor_id> on_file;  ///< those anchors
   };
   /// Reads the files again, for the policy in force. The anchors are the group's to change, and what is on
   /// file goes into force without them if it can. What is prepared is made again with them. Errors: as
