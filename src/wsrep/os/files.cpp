@@ -49,6 +49,12 @@ bool sync_folder_of(const std::string& path) {
 
 }  // namespace
 
+descriptor::~descriptor() {
+  const int why = errno;
+  if (is_open()) ::close(number_);
+  errno = why;
+}
+
 std::string last_cause() { return std::generic_category().message(errno); }
 
 std::optional<std::string> read_file(const std::string& path) {

@@ -8,9 +8,30 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace hauberk::wsrep::os {
+
+/// Owns a file or a socket. Closing it leaves errno as it is.
+class descriptor {
+ public:
+  descriptor() = default;
+  /// Negative: the call that was to open it has failed.
+  explicit descriptor(int number) noexcept : number_(number) {}
+  descriptor(descriptor&& other) noexcept : number_(std::exchange(other.number_, -1)) {}
+  descriptor& operator=(descriptor&& other) noexcept {
+    std::swap(number_, other.number_);
+    return *this;
+  }
+  ~descriptor();
+
+  [[nodiscard]] bool is_open() const noexcept { return number_ >= 0; }
+  [[nodiscard]] int get() const noexcept { return number_; }
+
+ private:
+  int number_ = -1;
+};
 
 /// errno as a text.
 [[nodiscard]] std::string last_cause();

@@ -14,6 +14,8 @@
 #include <string_view>
 #include <utility>
 
+#include "wsrep/os/files.hpp"
+
 namespace hauberk::wsrep::os {
 namespace {
 
@@ -76,14 +78,13 @@ table_sync::table_sync(std::string folder, bool includes_definitions)
 bool table_sync::run(const std::optional<scope>& only) {
   count_ = 0;
   if (!only) return look_at_all(true);
-  const auto is_there = [](const std::string& path) { return stamp_at(path).has_value(); };
   for (const std::string& name : only->databases) {
     const std::string path = top_ + "/" + name;
-    if (is_there(path) && !look_at(path, databases_[path], true)) return false;
+    if (stamp_at(path) && !look_at(path, databases_[path], true)) return false;
   }
   for (const auto& [name, tables] : only->tables) {
     const std::string path = top_ + "/" + name;
-    if (is_there(path) && !look_at_tables(path, tables)) return false;
+    if (stamp_at(path) && !look_at_tables(path, tables)) return false;
   }
   return sync_names(top_, top_folder_, true);
 }
@@ -130,14 +131,10 @@ bool table_sync::sync_names(const std::string& path, folder& known, bool syncs) 
 
 // What this process may not read, it has not written. O_DIRECTORY keeps a link from opening a locked file.
 bool table_sync::sync(const std::string& path, bool is_folder) {
-  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | (is_folder ? O_DIRECTORY : 0));
-  if (file < 0) return errno == ENOENT || errno == EACCES || errno == ENOTDIR;
+  const descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC | (is_folder ? O_DIRECTORY : 0)));
+  if (!file.is_open()) return errno == ENOENT || errno == EACCES || errno == ENOTDIR;
   ++count_;
-  const bool is_synced = ::fsync(file) == 0;
-  const int why = errno;
-  ::close(file);
-  errno = why;
-  return is_synced;
+  return ::fsync(file.get()) == 0;
 }
 
 }  // namespace hauberk::wsrep::os

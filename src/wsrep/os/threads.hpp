@@ -84,15 +84,12 @@ class thread {
           work();
           is_done_ = true;
         }) {}
-  thread(const thread&) = delete;
-  thread& operator=(const thread&) = delete;
-  ~thread() { inner_.join(); }
 
   [[nodiscard]] bool is_done() const noexcept { return is_done_; }
 
  private:
   std::atomic<bool> is_done_{false};  // before the thread that sets it
-  std::thread inner_;
+  std::jthread inner_;
 };
 
 /// A value that one thread hands to another.

@@ -37,19 +37,16 @@ void hold_back(int socket, bool does) {
 
 }  // namespace
 
-own_port::~own_port() {
-  if (socket_ >= 0) ::close(socket_);
-}
-
 result<std::uint16_t> own_port::listen() {
-  socket_ = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  if (socket_ >= 0) hold_back(socket_, true);
+  socket_ = os::descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+  const int made = socket_.get();
+  if (made >= 0) hold_back(made, true);
   sockaddr_in here{};
   here.sin_family = AF_INET;
   here.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   socklen_t size = sizeof here;
-  if (socket_ < 0 || ::bind(socket_, reinterpret_cast<const sockaddr*>(&here), sizeof here) != 0 ||
-      ::listen(socket_, 64) != 0 || ::getsockname(socket_, reinterpret_cast<sockaddr*>(&here), &size) != 0)
+  if (made < 0 || ::bind(made, reinterpret_cast<const sockaddr*>(&here), sizeof here) != 0 ||
+      ::listen(made, 64) != 0 || ::getsockname(made, reinterpret_cast<sockaddr*>(&here), &size) != 0)
     return error(errc::internal, std::string("no port on loopback for the script: ") + std::strerror(errno));
   if (!tcp_sockets())
     return error(errc::refused,
@@ -61,12 +58,12 @@ result<std::uint16_t> own_port::listen() {
 
 void own_port::expect_dialogues() {
   is_dialogue_ = true;
-  hold_back(socket_, false);
+  hold_back(socket_.get(), false);
 }
 
 void own_port::stop() {
   is_stopping_ = true;
-  if (socket_ >= 0) ::shutdown(socket_, SHUT_RDWR);
+  if (socket_.is_open()) ::shutdown(socket_.get(), SHUT_RDWR);
 }
 
 void own_port::refuse(std::optional<uid_t> owner) {
@@ -100,18 +97,18 @@ std::optional<int> own_port::accept() {
   while (!is_stopping_) {
     sockaddr_in from{};
     socklen_t size = sizeof from;
-    const int socket = ::accept4(socket_, reinterpret_cast<sockaddr*>(&from), &size, SOCK_CLOEXEC);
+    const int socket = ::accept4(socket_.get(), reinterpret_cast<sockaddr*>(&from), &size, SOCK_CLOEXEC);
     if (socket >= 0) {
       hold_back(socket, false);  // it has the port's options
       if (admits(tcp_endpoint::of_ip4(from.sin_addr.s_addr, ntohs(from.sin_port)))) {
-        hold_back(socket_, !is_dialogue_ && waiting_.empty());
+        hold_back(socket_.get(), !is_dialogue_ && waiting_.empty());
         return socket;
       }
       ::close(socket);
     } else if (errno == EAGAIN) {
       if (!is_dialogue_) look_who_waits();
-      hold_back(socket_, !is_dialogue_ && waiting_.empty());
-      pollfd one{socket_, POLLIN, 0};
+      hold_back(socket_.get(), !is_dialogue_ && waiting_.empty());
+      pollfd one{socket_.get(), POLLIN, 0};
       ::poll(&one, 1, look_period_ms);
     } else if (errno != EINTR && errno != ECONNABORTED) {
       std::this_thread::sleep_for(std::chrono::milliseconds(10));

@@ -17,6 +17,7 @@
 #include <utility>
 
 #include "hauberk/result.hpp"
+#include "wsrep/os/files.hpp"
 #include "wsrep/sst/tcp_sockets.hpp"
 
 namespace hauberk::wsrep {
@@ -26,9 +27,6 @@ class own_port {
   /// `refused` hears of the first caller that is turned away, as "user id 1000" or the like.
   own_port(uid_t account, std::function<void(const std::string&)> refused)
       : account_(account), refused_(std::move(refused)) {}
-  own_port(const own_port&) = delete;
-  own_port& operator=(const own_port&) = delete;
-  ~own_port();
 
   /// Its number. It holds callers back.
   result<std::uint16_t> listen();
@@ -47,7 +45,7 @@ class own_port {
 
   const uid_t account_;
   std::function<void(const std::string&)> refused_;
-  int socket_ = -1;
+  os::descriptor socket_;
   std::uint16_t port_ = 0;
   std::set<tcp_endpoint> waiting_, waited_;  // the account's, at the last look and at the one before
   std::atomic<bool> is_dialogue_{false}, is_stopping_{false};

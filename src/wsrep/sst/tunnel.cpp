@@ -10,6 +10,7 @@
 #include <boost/endian/arithmetic.hpp>
 #include <cerrno>
 #include <charconv>
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -60,29 +61,22 @@ void reset_connection(int socket) {
   static_cast<void>(::connect(socket, &none, sizeof none));
 }
 
-/// A socket for the first address of this host with which `use` succeeds, or -1.
+/// A socket for the first address of this host with which `use` succeeds, if there is one.
 template <typename Use>
-int first_socket(const std::string& host, std::uint16_t port, Use use) {
+os::descriptor first_socket(const std::string& host, std::uint16_t port, Use use) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
-  if (::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found) != 0) return -1;
-  int socket = -1;
-  for (const addrinfo* address = found; address != nullptr && socket < 0; address = address->ai_next) {
-    socket = ::socket(address->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (socket >= 0 && !use(socket, *address)) ::close(std::exchange(socket, -1));
+  if (::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found) != 0) return {};
+  const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owned(found, ::freeaddrinfo);
+  for (const addrinfo* address = found; address != nullptr; address = address->ai_next) {
+    os::descriptor socket(::socket(address->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    if (socket.is_open() && use(socket.get(), *address)) return socket;
   }
-  ::freeaddrinfo(found);
-  return socket;
+  return {};
 }
 
-/// False if there is none.
-bool close_socket(int socket) {
-  if (socket >= 0) ::close(socket);
-  return socket >= 0;
-}
-
-int connect_to(const std::string& host, std::uint16_t port) {
+os::descriptor connect_to(const std::string& host, std::uint16_t port) {
   return first_socket(host, port, [](int socket, const addrinfo& address) {
     const timeval for_connect{2, 0}, for_ever{};
     ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &for_connect, sizeof for_connect);
@@ -95,7 +89,7 @@ bool is_of_this_machine(const std::string& host) {
   const auto binds = [](int socket, const addrinfo& at) {
     return ::bind(socket, at.ai_addr, at.ai_addrlen) == 0;
   };
-  return close_socket(first_socket(host, 0, binds));
+  return first_socket(host, 0, binds).is_open();
 }
 
 bool is_listened_on_all_addresses(std::uint16_t port) {
@@ -116,7 +110,7 @@ bool is_dialogue(const std::string& request) {
 
 bool may_need_ip6(const script_address& address) {
   const auto is_ip6 = [](int /*socket*/, const addrinfo& found) { return found.ai_family == AF_INET6; };
-  return address.host != "localhost" && close_socket(first_socket(address.host, 0, is_ip6));
+  return address.host != "localhost" && first_socket(address.host, 0, is_ip6).is_open();
 }
 
 tunnel::~tunnel() {
@@ -125,16 +119,10 @@ tunnel::~tunnel() {
   if (listener_) listener_->stop();
   if (accepting_.joinable()) accepting_.join();
   if (reading_.joinable()) reading_.join();
-  std::map<std::uint32_t, connection> all;
-  {
-    const std::lock_guard hold(mutex_);
-    all.swap(connections_);
-  }
-  for (auto& [id, one] : all) {
-    ::shutdown(one.socket, SHUT_RDWR);
-    if (one.reader.joinable()) one.reader.join();
-    ::close(one.socket);
-  }
+  std::map<std::uint32_t, connection> all;  // their readers are joined once the lock is free
+  const std::lock_guard hold(mutex_);
+  all.swap(connections_);
+  for (const auto& [id, one] : all) ::shutdown(one.socket.get(), SHUT_RDWR);
 }
 
 result<std::uint16_t> tunnel::listen(std::function<void(const std::string&)> warn) {
@@ -151,35 +139,20 @@ void tunnel::run() {
   reading_ = std::thread([this] { read_frames(); });
   if (!listener_) return;
   accepting_ = std::thread([this] {
-    for (std::uint32_t id = text_id; const auto socket = listener_->accept();) open(++id, *socket);
+    for (std::uint32_t id = text_id; const auto socket = listener_->accept();)
+      open(++id, os::descriptor(*socket));
   });
 }
 
-bool tunnel::open(std::uint32_t id, int socket) {
+// Those that have ended are closed first: there may be one for each database.
+int tunnel::open(std::uint32_t id, os::descriptor socket) {
   const std::lock_guard hold(mutex_);
-  close_ended();
-  if (is_stopping_ || end_ || connections_.size() >= connections_max) {
-    ::close(socket);
-    return false;
-  }
-  connection& one = connections_[id];
-  one.socket = socket;
-  one.reader = std::thread([this, id, socket] { read_from(id, socket); });
-  return true;
-}
-
-// There may be one for each database.
-void tunnel::close_ended() {
-  for (auto at = connections_.begin(); at != connections_.end();) {
-    connection& one = at->second;
-    if (!one.has_sent_end || !one.has_received_end) {
-      ++at;
-      continue;
-    }
-    one.reader.join();
-    ::close(one.socket);
-    at = connections_.erase(at);
-  }
+  std::erase_if(connections_,
+                [](const auto& each) { return each.second.has_sent_end && each.second.has_received_end; });
+  if (is_stopping_ || end_ || connections_.size() >= connections_max) return -1;
+  const int number = socket.get();
+  connections_[id] = {std::move(socket), std::jthread([this, id, number] { read_from(id, number); })};
+  return number;
 }
 
 void tunnel::read_from(std::uint32_t id, int socket) {
@@ -209,11 +182,11 @@ result<void> tunnel::send(std::uint32_t id, std::span<const std::byte> bytes) {
 int tunnel::find_or_connect(std::uint32_t id) {
   {
     const std::lock_guard hold(mutex_);
-    if (const auto at = connections_.find(id); at != connections_.end()) return at->second.socket;
+    if (const auto at = connections_.find(id); at != connections_.end()) return at->second.socket.get();
   }
   if (!leads_to_ || is_sealed_ || ended()) return -1;
-  const int socket = connect_to_script();
-  return socket >= 0 && open(id, socket) ? socket : -1;
+  os::descriptor socket = connect_to_script();
+  return socket.is_open() ? open(id, std::move(socket)) : -1;
 }
 
 std::vector<std::string> tunnel::script_hosts() const {
@@ -228,25 +201,25 @@ void tunnel::dismiss_script(std::chrono::milliseconds patience) const {
   if (hosts.size() > 1) hosts.pop_back();  // it may be another machine's
   for (const auto until = std::chrono::steady_clock::now() + patience;; std::this_thread::sleep_for(50ms)) {
     for (const std::string& host : hosts)
-      if (close_socket(connect_to(host, leads_to_->address.port))) return;
+      if (connect_to(host, leads_to_->address.port).is_open()) return;
     if (std::chrono::steady_clock::now() >= until) return;
   }
 }
 
-int tunnel::connect_to_script() {
+os::descriptor tunnel::connect_to_script() {
   const script_address& address = leads_to_->address;
   const std::vector<std::string> hosts = script_hosts();
   for (const auto until = std::chrono::steady_clock::now() + listen_patience;
        std::chrono::steady_clock::now() < until; std::this_thread::sleep_for(50ms)) {
-    if (is_stopping_ || is_sealed_) return -1;
+    if (is_stopping_ || is_sealed_) return {};
     if (leads_to_->is_open && is_listened_on_all_addresses(address.port))
       std::exchange(leads_to_->is_open, nullptr)();
     for (const std::string& host : hosts)
-      if (const int socket = connect_to(host, address.port); socket >= 0) return socket;
+      if (os::descriptor socket = connect_to(host, address.port); socket.is_open()) return socket;
   }
   fail({errc::refused, "nothing accepts the copy at " + address.host + ", port " +
                            std::to_string(address.port) + ": " + leads_to_->advice});
-  return -1;
+  return {};
 }
 
 void tunnel::handle_text(std::string text) {
@@ -293,7 +266,7 @@ void tunnel::pass_on(std::uint32_t id, std::span<const std::byte> bytes) {
 void tunnel::fail(const error& why) {
   const std::lock_guard hold(mutex_);
   if (!end_) end_ = why;
-  for (auto& [id, one] : connections_) ::shutdown(one.socket, SHUT_RDWR);  // the script notices
+  for (auto& [id, one] : connections_) ::shutdown(one.socket.get(), SHUT_RDWR);  // the script notices
 }
 
 result<void> tunnel::tell(const std::string& text) {

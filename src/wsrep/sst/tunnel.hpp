@@ -17,6 +17,7 @@
 
 #include "hauberk/stream.hpp"
 #include "wsrep/core/copy_request.hpp"
+#include "wsrep/os/files.hpp"
 #include "wsrep/sst/own_port.hpp"
 
 namespace hauberk::wsrep {
@@ -67,19 +68,19 @@ class tunnel {
 
  private:
   struct connection {
-    int socket = -1;
-    std::thread reader;
+    os::descriptor socket;
+    std::jthread reader;  // is joined before the socket is closed
     bool has_sent_end = false, has_received_end = false;
   };
 
   void read_frames();
-  bool open(std::uint32_t id, int socket);
-  void close_ended();
+  /// Returns the socket's number, or -1 if no connection is let in.
+  int open(std::uint32_t id, os::descriptor socket);
   void read_from(std::uint32_t id, int socket);
   result<void> send(std::uint32_t id, std::span<const std::byte> bytes);
   int find_or_connect(std::uint32_t id);
   [[nodiscard]] std::vector<std::string> script_hosts() const;
-  int connect_to_script();
+  os::descriptor connect_to_script();
   void handle_text(std::string text);
   void pass_on(std::uint32_t id, std::span<const std::byte> bytes);
   void fail(const error& why);
