@@ -206,8 +206,9 @@ bool data_folder::is_usable() const {
     host_.log(log_level::error, *path + " cannot be read" + risk + ", and start the server again");
     return false;
   }
-  for (const std::string& name : os::broken_links_in(tables_folder())) {
+  for (const std::string& name : os::names_in(tables_folder())) {
     if (name.find('.') != name.npos) continue;  // the folder of a database has no dot in its name
+    if (!os::is_broken_link(tables_folder() + "/" + name)) continue;
     host_.log(log_level::error, "the link " + name + " in " + tables_folder() +
                                     " leads nowhere, so this server may lack a database. Mount its disk, or "
                                     "remove the link if it is no database, and start the server again");
@@ -297,8 +298,10 @@ std::vector<std::string> data_folder::local_tables() const {
 bool data_folder::is_full() const { return os::is_full(tables_folder(), 8U << 20U); }
 
 std::optional<std::string> data_folder::unreadable_database() const {
-  for (const std::string& name : os::unreadable_folders_in(tables_folder()))
-    if (name != "lost+found" && !name.starts_with('.')) return name;
+  for (const std::string& name : os::names_in(tables_folder()))
+    if (name != "lost+found" && !name.starts_with('.') &&
+        os::is_unreadable_folder(tables_folder() + "/" + name))
+      return name;
   return std::nullopt;
 }
 

@@ -131,15 +131,6 @@ std::vector<std::string> names_in(const std::string& folder) {
   return names;
 }
 
-std::vector<std::string> unreadable_folders_in(const std::string& folder) {
-  std::vector<std::string> names = names_in(folder);
-  std::erase_if(names, [&](const std::string& name) {
-    const std::string path = folder + "/" + name;
-    return ::faccessat(AT_FDCWD, path.c_str(), R_OK | X_OK, AT_EACCESS) == 0 || !is_folder(path);
-  });
-  return names;
-}
-
 std::vector<std::string> files_below(const std::string& folder, std::span<const std::string_view> endings) {
   constexpr auto how =
       fs::directory_options::follow_directory_symlink | fs::directory_options::skip_permission_denied;
@@ -161,14 +152,13 @@ bool has_file_like(const std::string& folder, std::string_view begin, std::strin
   });
 }
 
-std::vector<std::string> broken_links_in(const std::string& folder) {
-  std::vector<std::string> names = names_in(folder);
-  std::erase_if(names, [&](const std::string& name) {
-    std::error_code unknown;
-    const std::string path = folder + "/" + name;
-    return !fs::is_symlink(path, unknown) || fs::exists(path, unknown);
-  });
-  return names;
+bool is_broken_link(const std::string& path) {
+  std::error_code unknown;
+  return fs::is_symlink(path, unknown) && !fs::exists(path, unknown);
+}
+
+bool is_unreadable_folder(const std::string& path) {
+  return ::faccessat(AT_FDCWD, path.c_str(), R_OK | X_OK, AT_EACCESS) != 0 && is_folder(path);
 }
 
 bool is_unreadable(const std::string& path) {

@@ -65,15 +65,15 @@ void remove_empty_folder(const std::string& path);
 
 /// Of all that is in it.
 [[nodiscard]] std::vector<std::string> names_in(const std::string& folder);
-/// The names of those that this process may not list or enter.
-[[nodiscard]] std::vector<std::string> unreadable_folders_in(const std::string& folder);
 /// The paths of the files with one of these endings in the folders within that one.
 [[nodiscard]] std::vector<std::string> files_below(const std::string& folder,
                                                    std::span<const std::string_view> endings);
 /// A name in that folder begins and ends so.
 [[nodiscard]] bool has_file_like(const std::string& folder, std::string_view begin, std::string_view end);
-/// The names of the symbolic links that lead nowhere.
-[[nodiscard]] std::vector<std::string> broken_links_in(const std::string& folder);
+/// A symbolic link that leads nowhere.
+[[nodiscard]] bool is_broken_link(const std::string& path);
+/// This process may not list or enter it.
+[[nodiscard]] bool is_unreadable_folder(const std::string& path);
 /// It is there, and this process may not read it.
 [[nodiscard]] bool is_unreadable(const std::string& path);
 
