@@ -70,7 +70,7 @@ std::string address_for_script(const server& host) {
 
 }  // namespace
 
-result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
+result<copies::script_end> copies::watch(os::mailbox<script_end>& end, tunnel& way, const std::string& what,
                                          bool needs_other) {
   const auto begun = os::now();
   auto told = begun;
@@ -78,13 +78,8 @@ result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel&
     // Once the joiner's script has ended the server opens its tables, and then takes the signal itself.
     if (needs_other && is_stop_signal_pending(of_.host) && os::has_child_process())
       end_for_stop_signal(of_.host);
-    {
-      std::unique_lock hold(mutex_);
-      changed_.wait(
-          hold, [&] { return is_stopping_ || end; }, os::now() + 100ms);
-      if (end) return *std::exchange(end, std::nullopt);
-      if (is_stopping_) return error(errc::interrupted, "the server stops");
-    }
+    if (const auto how = end.take(os::now() + 100ms)) return *how;
+    if (is_stopping()) return error(errc::interrupted, "the server stops");
     if (const auto why = way.ended(); why && needs_other) return *why;
     if (os::now() - told < progress_period) continue;
     told = os::now();
@@ -94,22 +89,10 @@ result<copies::script_end> copies::watch(std::optional<script_end>& end, tunnel&
   }
 }
 
-void copies::end_with(std::optional<script_end>& which, const script_end& how) {
-  const std::lock_guard hold(mutex_);
-  which = how;
-  changed_.notify_all();
-}
-
-void copies::taken(const std::optional<recovered_position>& upto, int code) {
-  end_with(taken_, {code, upto});
-}
-void copies::given(int code) { end_with(given_, {code, {}}); }
-
 void copies::stop() {
   std::list<os::thread> givers;  // joined once the lock is free
   const std::lock_guard hold(mutex_);
   is_stopping_ = true;
-  changed_.notify_all();
   givers.swap(givers_);
 }
 
@@ -371,10 +354,7 @@ result<copies::script_end> copies::serve(tunnel& way, const std::string& peer) {
     if (is_backup) script->name_certificate(of_.host.address);
     request = with_port(request, *script, *port, is_backup && may_need_ip6(*script));
   }
-  {
-    const std::lock_guard hold(mutex_);
-    given_.reset();  // of an older one
-  }
+  given_.take(os::now());  // drops the end of an older script
   const std::string what = "gives " + peer + " a copy of the state";
   const bool is_dump = method_of(request) == "mysqldump";
   // A dump reads one table after the other without a lock: nothing may be committed meanwhile.

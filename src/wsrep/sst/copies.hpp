@@ -46,8 +46,8 @@ class copies {
   void give(state_request asked);
 
   // What the server says once its script has ended.
-  void taken(const std::optional<recovered_position>& upto, int code);
-  void given(int code);
+  void taken(const std::optional<recovered_position>& upto, int code) { taken_.put({code, upto}); }
+  void given(int code) { given_.put({code, {}}); }
 
   /// Ends what is under way.
   void stop();
@@ -60,9 +60,8 @@ class copies {
     std::optional<recovered_position> upto;
   };
   /// Waits for the script, and tells how far it is. `needs_other`: gives up when the other end does.
-  result<script_end> watch(std::optional<script_end>& end, tunnel& way, const std::string& what,
+  result<script_end> watch(os::mailbox<script_end>& end, tunnel& way, const std::string& what,
                            bool needs_other);
-  void end_with(std::optional<script_end>& which, const script_end& how);
   /// Why the SST would destroy data that the cluster may never have had; mostly nothing.
   [[nodiscard]] std::optional<std::string> set_own_data_aside(const recovered_position& at,
                                                               const found_data& data) const;
@@ -77,9 +76,8 @@ class copies {
   node& of_;
   const brake commits_;
   std::vector<server_card> members_;  // of the group that the next copy comes from, and this server
+  os::mailbox<script_end> taken_, given_;
   os::mutex mutex_;
-  os::condition changed_;
-  std::optional<script_end> taken_, given_;
   std::atomic<bool> is_stopping_{false};  // set under the mutex
   std::list<os::thread> givers_;
 };
