@@ -1,6 +1,8 @@
 #include "wsrep/server/ddl_kind.hpp"
 
 #include <cstddef>
+#include <iomanip>
+#include <sstream>
 #include <string>
 #include <utility>
 
@@ -60,12 +62,9 @@ table_name take_qualified_name(sql_words& words, const sql_text& statement) {
 }
 
 std::string quoted_name(const table_name& name) {
-  const auto in_backquotes = [](std::string_view part) {
-    std::string text = "`";
-    for (const char letter : part) text.append(letter == '`' ? 2 : 1, letter);
-    return text + "`";
-  };
-  return in_backquotes(name.database) + "." + in_backquotes(name.table);
+  std::ostringstream text;
+  text << std::quoted(name.database, '`', '`') << '.' << std::quoted(name.table, '`', '`');
+  return text.str();
 }
 
 ddl_subject subject_of(const sql_text& statement) {
