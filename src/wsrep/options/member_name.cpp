@@ -3,10 +3,11 @@
 #include <unistd.h>
 
 #include <array>
+#include <atomic>
 #include <chrono>
+#include <cstdint>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <sstream>
 #include <stop_token>
 #include <utility>
@@ -15,7 +16,6 @@
 #include "hauberk/config.hpp"
 #include "wsrep/options/settings.hpp"
 #include "wsrep/os/files.hpp"
-#include "wsrep/os/threads.hpp"
 
 namespace hauberk::wsrep {
 namespace {
@@ -64,26 +64,22 @@ class namesake_watch {
   /// The `hauberk` tool has this server's name, too, but nobody dials it.
   void handle_peer(const peer& other) {
     if (!(other.is_called && other.name == name_) && !other.name.starts_with(name_ + suffix_mark)) return;
-    {
-      const std::lock_guard hold(mutex_);
-      if (is_settled_) return;
-      has_namesake_ = true;
-    }
-    stop_.request_stop();
+    if (is_first(event::namesake)) stop_.request_stop();
   }
   /// Peers count no more from now on. False: a namesake came first.
-  bool settle() {
-    const std::lock_guard hold(mutex_);
-    is_settled_ = true;
-    return !has_namesake_;
-  }
+  bool settle() { return is_first(event::settled); }
 
  private:
+  enum class event : std::uint8_t { none, namesake, settled };
+  bool is_first(event one) {
+    event before = event::none;
+    return first_.compare_exchange_strong(before, one) || before == one;
+  }
+
   const std::string name_;
   std::stop_source stop_;
   const std::stop_callback<std::function<void()>> follows_host_;
-  os::mutex mutex_;
-  bool is_settled_ = false, has_namesake_ = false;
+  std::atomic<event> first_{event::none};
 };
 
 result<group> join_watching(const config& how, const std::optional<recovered_position>& here, host hooks,
