@@ -80,15 +80,11 @@ std::optional<std::string> table_files::path_of(const table_name& name) const {
 
 bool table_files::is_idle(const sql_text& statement) const {
   sql_words words(statement);
-  const auto take_all = [&words](sql_words::choice phrase) {
-    sql_words rest = words;
-    const bool is_there = std::ranges::all_of(phrase, [&](std::string_view one) { return rest.take({one}); });
-    if (is_there) words = rest;
-    return is_there;
-  };
-  const bool creates = take_all({"CREATE", "TABLE", "IF", "NOT", "EXISTS"});
-  const bool drops = !creates && take_all({"DROP", "TABLE", "IF", "EXISTS"});
-  if (!creates && !drops && !take_all({"ALTER", "TABLE"})) return statement.text == empty_statement;
+  const bool creates = words.is({"CREATE"}), drops = words.is({"DROP"});
+  if (!words.take({"CREATE", "DROP", "ALTER"}) || !words.take({"TABLE"}))
+    return statement.text == empty_statement;
+  if (creates && !(words.take({"IF"}) && words.take({"NOT"}) && words.take({"EXISTS"}))) return false;
+  if (drops && !(words.take({"IF"}) && words.take({"EXISTS"}))) return false;
   const table_name name = take_qualified_name(words, statement);
   const bool is_named = !name.database.empty() && !name.table.empty() && is_ascii(name.database + name.table);
   if (!is_named || names_.name_case == nullptr || *names_.name_case > 1) return false;
