@@ -12,13 +12,10 @@ class failures {
  public:
   explicit failures(common& shared) : common_(shared) {}
 
-  void fail(const std::string& why) {
-    if (common_.change(&server_life::fail, false)) give_up(why);
-  }
+  void fail(const std::string& why) { give_up(why, log_level::error); }
   /// Its tables end before the position at which it leaves, as after a crash. That is no error at a stop.
   void stop_early(const std::string& why) {
-    const log_level level = common_.life().is_leaving() ? log_level::info : log_level::error;
-    if (common_.change(&server_life::fail, false)) give_up(why, level);
+    give_up(why, common_.life().is_leaving() ? log_level::info : log_level::error);
   }
   /// Its process ends, so that a service manager starts it again.
   void fail_and_restart(const std::string& why) {
@@ -30,11 +27,10 @@ class failures {
   void fail_for_good(const std::string& why) {
     common_.add(effect::keep{[](folder_state& data) { return data.mark_inconsistent(); }});
     common_.add(effect::order::say_inconsistent);
-    if (common_.change(&server_life::fail, false))
-      give_up(why + (common_.life().must_restart()
-                         ? ". This server ends, and takes a new copy of the state at its next start"
-                         : ". This server has left the group: start it again, and it takes a new copy of the "
-                           "state"));
+    fail(why +
+         (common_.life().must_restart()
+              ? ". This server ends, and takes a new copy of the state at its next start"
+              : ". This server has left the group: start it again, and it takes a new copy of the state"));
   }
   /// The folder says where the data are, and the server is about to be shown its last view.
   void come_to_rest(bool is_failure) {
@@ -44,7 +40,8 @@ class failures {
   }
 
  private:
-  void give_up(const std::string& why, log_level level = log_level::error) {
+  void give_up(const std::string& why, log_level level) {
+    if (!common_.change(&server_life::fail, false)) return;  // it has given up before
     common_.say(level, why);
     common_.add(effect::order::close_queue_now);
     common_.change(&server_life::end_holding);
