@@ -204,7 +204,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   const found_data found = node_.look_at_data();
   const auto plan = node_.decide(&stays::begin, found);
   if (!plan) return false;
-  if (!plan->may_bootstrap) settings += no_bootstrap;
+  if (plan->asks_for_copy) settings += no_bootstrap;
   const config given = *config::parse(settings);
   if (has_bootstrap_option(given) && !is_meant_to_overrule(given, *plan, node_.host))
     settings += "pc.overrule=no\n";

@@ -95,10 +95,8 @@ std::optional<stays::plan> stays::begin(const found_data& data) {
   if (takes_over && data.here)
     common_.say(log_level::info, "takes over from Galera at position " + std::to_string(data.here->position) +
                                      " of " + to_string(data.here->history));
-  const bool is_by_copy = way_ == way::by_copy;
-  return plan{.may_bootstrap = !is_by_copy,
-              .may_found = stay_.may_found,
-              .asks_for_copy = is_by_copy,
+  return plan{.may_found = stay_.may_found,
+              .asks_for_copy = way_ == way::by_copy,
               .has_unplaced_state = data.is_unplaced,
               .state = verdict_for_library(data.verdict, stay_.may_found),
               .takes_over = takes_over};

@@ -44,9 +44,9 @@ class stays {
 
   /// For `group::join`.
   struct plan {
-    bool may_bootstrap = false;  ///< `pc.bootstrap` counts as it is configured
     bool may_found = false;      ///< an operator has chosen these data
-    bool asks_for_copy = false, has_unplaced_state = false;
+    bool asks_for_copy = false;  ///< then `pc.bootstrap` does not count
+    bool has_unplaced_state = false;
     state_verdict state = state_verdict::lost;
     bool takes_over = false;  ///< from Galera: its group goes on, and what this provider knew of one is over
   };
