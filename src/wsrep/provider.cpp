@@ -5,7 +5,6 @@
 
 #include "wsrep/calls/status.hpp"
 #include "wsrep/folder/change_over.hpp"
-#include "wsrep/node/problem_watch.hpp"
 #include "wsrep/node/watches.hpp"
 #include "wsrep/options/advice.hpp"
 #include "wsrep/options/allow_list.hpp"
@@ -264,8 +263,7 @@ bool provider::stay(std::string settings, bool founds, const donor_list& donors,
   node_.tell_holders();
   static_cast<void>(in->watch_progress([this] { return node_.progress(); }));  // it may have left
   node_.counted.waited.begin({});
-  problem_watch problems(node_, *in);
-  stream_reader events(node_, state, options_, *in, problems, plan->may_found, sizes_);
+  stream_reader events(node_, state, options_, *in, plan->may_found, sizes_);
   events.start(here, std::move(index), plan->takes_over);
   now = stage::member;
   const bool needs_copy = [&] {

@@ -29,11 +29,9 @@ void stream_reader::tell_wait(const std::string& why) {
   problems_.set_wait(why);
 }
 
-void stream_reader::note_durability() { of_.is_durable = is_true(option_of(from_, "pc.durable")); }
-
 void stream_reader::start(const std::optional<recovered_position>& here, std::optional<rebuilt_index> index,
                           bool takes_over) {
-  note_durability();
+  of_.is_durable = keeps_history();
   const recovered_position at = here.value_or(recovered_position());
   const bool is_apart = of_.folder.with(&folder_state::is_apart);
   order_.start(at.position, is_apart);
@@ -162,7 +160,8 @@ void stream_reader::check_take_over(const event& next) {
 void stream_reader::take(event& one) {
   if (awaits_take_over_) check_take_over(one);
   if (const auto* got = std::get_if<message>(&one)) take(*got);
-  if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one)) note_durability();
+  if (std::holds_alternative<view>(one) || std::holds_alternative<policy>(one))
+    of_.is_durable = keeps_history();
   if (const auto* now = std::get_if<view>(&one)) {
     // The server may never be shown this view, as when an unknown option ends it while it opens its tables.
     if (servers_of(*now).size() > 1) of_.keep(&folder_state::meet_other_server);
@@ -449,8 +448,6 @@ bool stream_reader::take_progress(const ordered& one, const wire::Progress& said
   if (is_own_end) push(restoring_task(of_, where));
   return is_own_end;
 }
-
-void stream_reader::set_apart(bool is_so) { of_.decide(&views::set_apart, is_so); }
 
 // Tables that are open go on from their position, so they have to be marked.
 void stream_reader::need_copy(const std::string& why) {

@@ -20,13 +20,12 @@ namespace hauberk::wsrep {
 class stream_reader final : private sequence_taker {
  public:
   /// `is_chosen`: by an operator, to begin the cluster with its data.
-  stream_reader(node& of, copies& state, const live_options& options, group& from, problem_watch& problems,
-                bool is_chosen, const certify_sizes& sizes)
+  stream_reader(node& of, copies& state, const live_options& options, group& from, bool is_chosen,
+                const certify_sizes& sizes)
       : of_(of),
         copies_(state),
         options_(options),
         from_(from),
-        problems_(problems),
         is_chosen_(is_chosen),
         order_(*this, of.out.refusals, sizes) {}
 
@@ -38,7 +37,6 @@ class stream_reader final : private sequence_taker {
   [[nodiscard]] bool run();
 
  private:
-  void note_durability();
   /// An exception in the middle would leave nobody to read: it ends the process, and that is started again.
   reading_duty::found read_next() noexcept;
   void take(event& one);
@@ -58,7 +56,7 @@ class stream_reader final : private sequence_taker {
   void take_skipped(const received_set& got) override { of_.out.lose(got.number, outcome_kind::never); }
   void take_view(const view& now) override;
   void take_past_view(const view& then) override;
-  void set_apart(bool is_so) override;
+  void set_apart(bool is_so) override { of_.decide(&views::set_apart, is_so); }
   void begin_alone(position_t at) override { of_.pass_voided_gtids(at - 1); }
   void need_copy(const std::string& why) override;
   void warn(const std::string& what) override { of_.host.log(log_level::warning, what); }
@@ -93,7 +91,7 @@ class stream_reader final : private sequence_taker {
   copies& copies_;
   const live_options& options_;
   group& from_;
-  problem_watch& problems_;
+  problem_watch problems_{of_, from_};
   const bool is_chosen_;
   const os::instant began_at_ = os::now();
   sequencer order_;
