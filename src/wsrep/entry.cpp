@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstring>
 #include <exception>
+#include <functional>
 #include <new>
 #include <type_traits>
 
@@ -40,15 +41,14 @@ std::atomic<provider*> in_use{nullptr};  // a server has one
 
 provider* ours(abi::provider* from) { return static_cast<provider*>(from->ours); }
 
-template <typename Call>
-auto guarded(abi::provider* from, decltype(std::declval<Call>()(std::declval<provider&>())) otherwise,
-             Call call) noexcept {
+template <typename Answer, typename Call>
+Answer guarded(abi::provider* from, Answer otherwise, Call call) noexcept {
   if (from->ours == nullptr) return otherwise;
   const auto tell = [&](const char* what) {
     ours(from)->inside().host.log(log_level::error, std::string("a call of the server failed: ") + what);
   };
   try {
-    return call(*ours(from));
+    return std::invoke(call, *ours(from));
   } catch (const std::bad_alloc&) {
     tell("out of memory");
   } catch (const std::exception& what) {
@@ -61,11 +61,11 @@ auto guarded(abi::provider* from, decltype(std::declval<Call>()(std::declval<pro
 template <typename Call>
 abi::status guarded(abi::provider* from, Call call) noexcept {
   return guarded(from, abi::node_failed, [&](provider& p) {
-    if constexpr (std::is_void_v<decltype(call(p))>) {
-      call(p);
+    if constexpr (std::is_void_v<std::invoke_result_t<Call, provider&>>) {
+      std::invoke(call, p);
       return abi::ok;
     } else {
-      return call(p);
+      return std::invoke(call, p);
     }
   });
 }
@@ -119,9 +119,7 @@ void fill_life(abi::provider& to) {
                        donor_list::parse(text_or_empty(donors)));
     });
   };
-  to.disconnect = [](abi::provider* self) {
-    return guarded(self, [](provider& p) { return p.disconnect(); });
-  };
+  to.disconnect = [](abi::provider* self) { return guarded(self, &provider::disconnect); };
   to.recv = [](abi::provider* self, void* applier) {
     return guarded(self, [&](provider& p) { return p.serve(applier); });
   };
@@ -192,12 +190,10 @@ void fill_clients(abi::provider& to) {
 }
 
 void fill_copies(abi::provider& to) {
-  to.pause = [](abi::provider* self) {
-    return guarded(self, abi::no_seqno, [](provider& p) { return p.pause(); });
-  };
-  to.resume = [](abi::provider* self) { return guarded(self, [](provider& p) { p.resume(); }); };
-  to.desync = [](abi::provider* self) { return guarded(self, [](provider& p) { return p.desync(); }); };
-  to.resync = [](abi::provider* self) { return guarded(self, [](provider& p) { p.resync(); }); };
+  to.pause = [](abi::provider* self) { return guarded(self, abi::no_seqno, &provider::pause); };
+  to.resume = [](abi::provider* self) { return guarded(self, &provider::resume); };
+  to.desync = [](abi::provider* self) { return guarded(self, &provider::desync); };
+  to.resync = [](abi::provider* self) { return guarded(self, &provider::resync); };
   to.sst_sent = [](abi::provider* self, const abi::gtid*, int code) {
     return guarded(self, [&](provider& p) { p.end_copy(code); });
   };
