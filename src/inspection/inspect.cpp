@@ -5,7 +5,6 @@
 #include <openssl/x509v3.h>
 
 #include <algorithm>
-#include <map>
 
 #include "base/format.hpp"
 #include "inspection/cards.hpp"
@@ -107,19 +106,8 @@ result<bool> is_issued_by(const std::string& cert_file, const std::string& ca_fi
   return yes;
 }
 
-std::vector<std::vector<std::size_t>> shared_serials(const std::vector<certificate>& all) {
-  std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> by_serial;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    auto& group = by_serial[{all[i].issuer, all[i].serial}];
-    const bool is_copy = std::any_of(group.begin(), group.end(), [&](std::size_t other) {
-      return all[other].fingerprint == all[i].fingerprint;
-    });
-    if (!is_copy) group.push_back(i);
-  }
-  std::vector<std::vector<std::size_t>> made;
-  for (auto& [serial, group] : by_serial)
-    if (group.size() > 1) made.push_back(std::move(group));
-  return made;
+bool share_serial(const certificate& a, const certificate& b) {
+  return a.serial == b.serial && a.issuer == b.issuer && a.fingerprint != b.fingerprint;
 }
 
 const revoked_card* find_revoked(const crl_card& list, const certificate_card& of) {

@@ -52,9 +52,8 @@ struct file_cards {
 /// bad_file.
 [[nodiscard]] result<bool> is_issued_by(const std::string& cert_file, const std::string& ca_file);
 
-/// Where in `all` certificates share issuer and serial without being the same one: such a group cannot be
-/// revoked one by one. Each group by index, in order.
-[[nodiscard]] std::vector<std::vector<std::size_t>> shared_serials(const std::vector<certificate>& all);
+/// They have the same issuer and serial without being the same one, so neither can be revoked alone.
+[[nodiscard]] bool share_serial(const certificate& a, const certificate& b);
 
 /// The certificate's place on a list of its issuer; nullptr when it is not there.
 [[nodiscard]] const revoked_card* find_revoked(const crl_card& list, const certificate_card& of);

@@ -39,16 +39,12 @@ result<pem_contents> gather(const std::vector<std::string>& files, bool each_mus
     for (const auto& card : read->certificates) made.certificates.push_back({file, card});
     for (const auto& card : read->crls) made.crls.push_back({file, card});
   }
-  std::vector<tls::certificate> all;
   for (auto& one : made.certificates) {
-    all.push_back(one.card.is);
     for (const shown_crl& list : made.crls)
       if (const auto* found = tls::find_revoked(list.card, one.card)) one.revoked = found->when;
+    for (const shown_certificate& other : made.certificates)
+      if (tls::share_serial(one.card.is, other.card.is)) one.shares_serial.push_back(other.file);
   }
-  for (const auto& group : tls::shared_serials(all))
-    for (const std::size_t one : group)
-      for (const std::size_t other : group)
-        if (one != other) made.certificates[one].shares_serial.push_back(made.certificates[other].file);
   return made;
 }
 

@@ -81,7 +81,7 @@ class visiting {
                                   ", serial " + peer->serial + ", SHA-256 " + peer->fingerprint)));
     add(tls::examine_dates("the peer's certificate", *peer, who_.now));
     const tls::certificate& own = who_.security->own();
-    if (meets_itself(*peer) || tls::shared_serials({own, *peer}).empty()) return;
+    if (meets_itself(*peer) || !tls::share_serial(own, *peer)) return;
     add({grade::warning, "serial", "a serial that no other certificate of the CA has",
          "the same serial as this node's, " + own.serial,
          "renew both with `hauberk certs renew`, or set socket.ssl_identity=pin:… or list:… in the whole "

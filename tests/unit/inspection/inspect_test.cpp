@@ -52,9 +52,11 @@ TEST(inspecting, finds_those_who_share_a_serial) {
   foreign.fingerprint = "cc";
   own.serial = "02";
   own.fingerprint = "dd";
-  using groups = std::vector<std::vector<std::size_t>>;
-  EXPECT_EQ(shared_serials({one, copy, foreign, own}), groups{});
-  EXPECT_EQ(shared_serials({one, own, other, copy}), (groups{{0, 2}}));
+  EXPECT_FALSE(share_serial(one, copy));
+  EXPECT_FALSE(share_serial(one, foreign));
+  EXPECT_FALSE(share_serial(one, own));
+  EXPECT_TRUE(share_serial(one, other));
+  EXPECT_TRUE(share_serial(other, copy));
 }
 
 }  // namespace
