@@ -15,6 +15,10 @@ namespace {
 constexpr std::int64_t seconds_a_day = 86400;
 constexpr std::size_t causes_max = 5;
 
+bool is_heard(const member_status& member) {
+  return member.is == standing::member && member.report.state && !member.report.state->is_silent;
+}
+
 class examination {
  public:
   explicit examination(const snapshot& now)
@@ -35,18 +39,16 @@ class examination {
   }
 
  private:
-  void add(severity level, const char* kind, std::string subject, std::string title, std::string detail,
-           std::string advice) {
-    findings_.push_back(
-        {level, kind, std::move(subject), std::move(title), std::move(detail), std::move(advice)});
+  void add(severity level, const char* kind, const std::string& subject, const std::string& title,
+           const std::string& detail, const std::string& advice, bool is_outage = false) {
+    findings_.push_back({level, kind, subject, title, detail, advice, is_outage});
   }
   /// See `finding::is_outage`.
-  void add_outage(severity level, const char* kind, std::string subject, std::string title,
-                  std::string detail, std::string advice) {
-    add(level, kind, std::move(subject), std::move(title), std::move(detail), std::move(advice));
-    findings_.back().is_outage = true;
+  void add_outage(severity level, const char* kind, const std::string& subject, const std::string& title,
+                  const std::string& detail, const std::string& advice) {
+    add(level, kind, subject, title, detail, advice, true);
   }
-  [[nodiscard]] const char* log_name() const { return is_mariadb_ ? "error log" : "log"; }
+  [[nodiscard]] std::string log_name() const { return is_mariadb_ ? "error log" : "log"; }
 
   template <typename Predicate>
   [[nodiscard]] std::string names_where(Predicate is_wanted) const {
@@ -163,12 +165,12 @@ class examination {
   /// A member that is not with the primary side is one finding, whatever else follows from it. It is no
   /// outage if the group has enough members without it.
   void add_absence(const member_status& member, const char* kind, const std::string& title,
-                   std::string detail, std::string advice) {
+                   std::string detail, const std::string& advice) {
     if (is_keeper(member.name))
       detail += " It still counts as one of the keepers, whose majority durable commits need.";
-    add(severity::warning, kind, member.name, member.name + title, std::move(detail), std::move(advice));
-    findings_.back().is_outage = is_keeper(member.name) || now_.size() < now_.expected.members ||
-                                 now_.sides.front().speaker->find(member.name) != nullptr;
+    const bool is_outage = is_keeper(member.name) || now_.size() < now_.expected.members ||
+                           now_.sides.front().speaker->find(member.name) != nullptr;
+    add(severity::warning, kind, member.name, member.name + title, detail, advice, is_outage);
   }
 
   void check_member(const member_status& member) {
@@ -207,11 +209,10 @@ class examination {
     const std::string why = last == now_.changes.end() ? "" : explanation_of(*last);
     const std::string advice =
         is_evicted ? "Remove the cause, lift the ban with `hauberk member allow`, and start it."
-                   : fmt::format(
-                         "Start it. If it runs already or does not start, read its {} and check the network.",
-                         log_name());
-    const auto running = std::ranges::count_if(
-        now_.members, [](const member_status& one) { return one.is != standing::missing; });
+                   : "Start it. If it runs already or does not start, read its " + log_name() +
+                         " and check the network.";
+    const auto running =
+        std::ssize(now_.members) - std::ranges::count(now_.members, standing::missing, &member_status::is);
     const std::string no_longer_expected =
         now_.expected.members == 0 ? "remove its address from the configuration"
                                    : fmt::format("pass `--members {}`", std::max<std::ptrdiff_t>(running, 1));
@@ -275,8 +276,7 @@ class examination {
           "It keeps its vote, but may not apply new commits, so reads there may be out of date.",
           is_mariadb_
               ? "This is normal while it is a donor, or during a backup. Otherwise look for `wsrep_desync` "
-                "or "
-                "`FLUSH TABLES WITH READ LOCK` there."
+                "or `FLUSH TABLES WITH READ LOCK` there."
               : "This is normal during a backup. Its program ends it with `group::set_desynced(false)`.");
     else if (const auto& state = member.report.state;
              state && state->backlog_bytes > 0 && !state->is_behind && !state->is_lagging && !is_silent)
@@ -310,7 +310,7 @@ class examination {
     const side& primary = now_.sides.front();
     const std::string vital = names_where([&](const member_status& member) {
       const auto& state = member.report.state;
-      return member.is == standing::member && state && !state->is_silent && state->weight > 0 &&
+      return is_heard(member) && state->weight > 0 &&
              2 * primary.weight <= primary.view_weight + 2 * state->weight;
     });
     if (!vital.empty())
@@ -343,8 +343,7 @@ class examination {
     for (const wire::keeper_report& keeper : report->keepers) {
       if (keeper.is_present) continue;
       const member_status* member = now_.find(keeper.name);
-      const bool is_heard = member != nullptr && member->report.state && !member->report.state->is_silent;
-      if (is_heard && member->is == standing::member)
+      if (member != nullptr && is_heard(*member))
         add_outage(severity::warning, "keeper_failed", keeper.name,
                    "The history file of " + keeper.name + " does not count",
                    "It is a member, but durable commits rest on the disks of the other keepers.",
@@ -376,9 +375,6 @@ class examination {
   }
 
   void check_links() {
-    const auto is_heard = [](const member_status& member) {
-      return member.is == standing::member && member.report.state && !member.report.state->is_silent;
-    };
     std::size_t encrypted = 0, plaintext = 0;
     for (const link_status& link : now_.links) {
       if (link.protection) ++(link.protection->version.empty() ? plaintext : encrypted);
@@ -421,8 +417,7 @@ class examination {
     if (!level) return;
     add(*level, kind, subject,
         whose + (ends <= seconds_ ? " has expired" : " expires in " + tls::span_words(ends - seconds_)),
-        "It is valid until " + tls::date_words(ends) + ". " + consequence, advice);
-    findings_.back().is_outage = ends <= seconds_;
+        "It is valid until " + tls::date_words(ends) + ". " + consequence, advice, ends <= seconds_);
   }
 
   void check_certificates() {
