@@ -31,15 +31,11 @@ struct server_findings {
   std::string socket{};  ///< for its clients; empty = the default
 };
 
-/// Options for backups in this file, which also leave tables out of an SST by mariabackup. `lines`: as below.
-[[nodiscard]] std::vector<tls::finding> examine_backup_filters(
-    const std::vector<base::options::assignment>& lines, const std::string& path);
-
-/// `lines` are those of its option files, from `all_server_lines`. `has_bootstrap_option`: pc.bootstrap.
-/// `is_durable`: pc.durable, by the policy that the server goes by. `script_lines` are those of `[sst]`.
+/// `lines` are those of its option file at `path`, from `all_server_lines`. `has_bootstrap_option`:
+/// pc.bootstrap. `is_durable`: pc.durable, by the policy that the server goes by.
 [[nodiscard]] server_findings examine_server(const std::vector<base::options::assignment>& lines,
-                                             const std::vector<base::options::assignment>& script_lines,
-                                             bool has_bootstrap_option, bool is_durable);
+                                             const std::string& path, bool has_bootstrap_option,
+                                             bool is_durable);
 
 // ---- account.cpp ----
 

@@ -108,8 +108,7 @@ std::string difference_of(const std::string& object, const server_descriptions& 
   }
   std::ranges::sort(others);
   return fmt::format("{} at {} differs from {} in: {}", object, base::join(others, ", "),
-                     base::join(usual->second, ", "),
-                     base::join(std::vector(parts.begin(), parts.end()), ", "));
+                     base::join(usual->second, ", "), base::join(parts, ", "));
 }
 
 struct comparison_round {

@@ -78,10 +78,10 @@ class report {
              {"change", one.change}});
       return;
     }
-    const std::string line = std::string(how) + std::string(9 - std::string(how).size(), ' ') +
-                             (where == here ? "" : where + ": ") + one.check + ": " + sentences_of(one);
+    const std::string line =
+        fmt::format("{:9}{}{}: {}\n", how, where == here ? "" : where + ": ", one.check, sentences_of(one));
     const bool is_about_group = where == of_group && one.how != grade::good;
-    (is_about_group ? group_lines_ : lines_.at(static_cast<std::size_t>(one.how))) += line + '\n';
+    (is_about_group ? group_lines_ : lines_.at(static_cast<std::size_t>(one.how))) += line;
   }
   void add_policy(const std::string& text, const std::string& digest) {
     if (json_) return print({{"event", "policy"}, {"digest", digest}, {"text", text}});
@@ -98,8 +98,6 @@ class report {
   void note_trouble_of_group(const std::string& title) {
     if (trouble_of_group_.empty()) trouble_of_group_ = title;
   }
-  /// The node itself, or a peer of it.
-  void note_answer() { has_answer_ = true; }
   void add_comparison(const comparison_with_node& made) {
     for (const finding& one : made.all) add(running, one);
     is_compared_ = made.is_complete;
@@ -107,7 +105,7 @@ class report {
   }
   /// What the last line says instead of "this node can join".
   void doubt(std::string verdict) { doubt_ = std::move(verdict); }
-  void sum_up() const {
+  void sum_up(bool is_running) const {
     if (json_) {
       print({{"event", "summary"},
              {"good", counts_[0]},
@@ -116,7 +114,7 @@ class report {
              {"compared", is_compared_}});
       return;
     }
-    const bool has_been_asked = has_answer_ || !greeted_.empty();
+    const bool has_been_asked = is_running || !greeted_.empty();
     const std::string verdict = has_obstacle_     ? "this node cannot join until you correct what is bad"
                                 : !doubt_.empty() ? doubt_
                                 : counts_[2] != 0 ? "this node can join, but correct what is bad first"
@@ -146,8 +144,7 @@ class report {
   std::array<std::size_t, 3> counts_{};
   bool has_obstacle_ = false, is_bad_here_ = false;
   bool is_compared_ = false, has_differences_ = false;  // with the running node
-  bool has_answer_ = false;
-  std::array<std::string, 3> lines_;  ///< for each grade
+  std::array<std::string, 3> lines_;                    ///< for each grade
   std::string group_lines_, remarks_, policy_, doubt_, trouble_of_group_;
   std::vector<std::string> greeted_;
 };
@@ -177,12 +174,8 @@ void examine_policy(const own_policy& by, const std::string& folder, report& int
         {grade::bad, "policy", whose, by.problem->text, "correct that, or set those options at all nodes",
          fmt::format("this node cannot follow the group's policy (number {}, from {}): {}", by.number, folder,
                      by.problem->text)});
-  into.add(
-      report::here,
-      tls::good("policy", whose + (by.difference.empty()
-                                       ? ""
-                                       : "; the options ('here') differ from the group's policy ('there'): " +
-                                             by.difference)));
+  const std::string lead = "; the options ('here') differ from the group's policy ('there'): ";
+  into.add(report::here, tls::good("policy", by.difference.empty() ? whose : whose + lead + by.difference));
 }
 
 void examine_options(const config::values& values, report& into) {
@@ -248,8 +241,7 @@ server_findings examine_server_file(const config::values& values, const std::str
   if (!values.is_server || values.arbitrator) return {};
   const auto lines = all_server_lines(path);
   if (std::ranges::find(lines, "wsrep_provider", &base::options::assignment::key) == lines.end()) return {};
-  server_findings server = examine_server(lines, sst_script_lines(path), values.bootstraps(), is_durable);
-  std::ranges::move(examine_backup_filters(lines, path), std::back_inserter(server.all));
+  server_findings server = examine_server(lines, path, values.bootstraps(), is_durable);
   for (const finding& one : server.all) into.add(report::here, one);
   for (const my_cnf::flaw& one : flaws_of(path))
     into.add(report::here, {one.may_be_meant ? grade::warning : grade::bad, "my.cnf",
@@ -382,12 +374,6 @@ void add_findings(const monitor::snapshot& group, const std::string& absent_self
   }
 }
 
-void add_differences(const compared_servers& compared, report& into) {
-  for (const finding& found : compared.findings) into.add(report::of_group, found);
-  for (const std::string& remark : compared.remarks) into.add_remark(remark);
-  if (compared.do_differ) into.note_trouble_of_group("the servers' data differ");
-}
-
 /// Begins at the first member that answers, and whose version tells the state of its group. One that
 /// waits knows no members, so then the configured peers are asked.
 void examine_group(const config::values& node, bool is_running, visitor who,
@@ -404,7 +390,11 @@ void examine_group(const config::values& node, bool is_running, visitor who,
                  is_running ? "" : node.name, into);
     for (const finding& found : examine_distances(said->members, timing)) into.add(report::of_group, found);
     if (!node.is_server || !is_running || said->members.size() < 2) break;
-    return add_differences(compare_servers({who, address}, *said, compares_rows), into);
+    const compared_servers compared = compare_servers({who, address}, *said, compares_rows);
+    for (const finding& found : compared.findings) into.add(report::of_group, found);
+    for (const std::string& remark : compared.remarks) into.add_remark(remark);
+    if (compared.do_differ) into.note_trouble_of_group("the servers' data differ");
+    return;
   }
   if (compares_rows)
     into.add_remark("rows not compared: that needs a running MariaDB server whose cluster has other servers");
@@ -448,7 +438,6 @@ int run_doctor(const doctor_request& what) {
   examine_durable_files(places, by.common.is_durable, node, all);
   examine_running(*options, node, server, all);
   const bool is_running = node.is == running_node::state::answered;
-  if (is_running) all.note_answer();
   const bool can_read_folder = ::access(values.state_dir.c_str(), W_OK) == 0;  // as root, or as the server
   if (!is_running && values.is_server && !values.arbitrator && can_read_folder)
     examine_data_folder(*options, all);
@@ -470,7 +459,7 @@ int run_doctor(const doctor_request& what) {
                "correct what is bad at this node, then run doctor again",
                "this peer was not asked, because a node does not start with these options"});
   }
-  all.sum_up();
+  all.sum_up(is_running);
   return all.code();
 }
 

@@ -173,20 +173,19 @@ finding examine_cluster_address(const std::optional<std::string>& address, const
 
 /// Settings by which what clients write does not reach the other servers as it is.
 void examine_bypasses(const server_variables& set, std::vector<finding>& found) {
+  const auto examine_filter = [&](const char* name, const std::string& harm) {
+    if (const auto rule = set.as_written(name))
+      found.push_back({grade::warning, name, "no filter", "'" + *rule + "'", harm + ". Remove that line",
+                       "this filter is set to '" + *rule + "'"});
+  };
   for (const char* name : {"binlog_do_db", "binlog_ignore_db"})
-    if (const auto database = set.as_written(name))
-      found.push_back({grade::warning, name, "no filter", "'" + *database + "'",
-                       "writes to a database that it leaves out are not replicated, so the servers differ. "
-                       "Remove that line",
-                       "this filter is set to '" + *database + "'"});
+    examine_filter(name, "writes to a database that it leaves out are not replicated, so the servers differ");
   for (const char* name :
        {"replicate_do_db", "replicate_ignore_db", "replicate_do_table", "replicate_ignore_table",
         "replicate_wild_do_table", "replicate_wild_ignore_table", "replicate_rewrite_db"})
-    if (const auto rule = set.as_written(name))
-      found.push_back({grade::warning, name, "no filter", "'" + *rule + "'",
-                       "it also changes what this server applies of the other servers' writes, so the "
-                       "servers can differ. Remove that line",
-                       "this filter is set to '" + *rule + "'"});
+    examine_filter(
+        name,
+        "it also changes what this server applies of the other servers' writes, so the servers can differ");
   if (const auto method = set.find("wsrep_osu_method"); method == "rsu" || method == "1")
     found.push_back({grade::warning, "wsrep_OSU_method", "TOI", *method, "remove that line",
                      "it is set to RSU, so DDL is not replicated, and the servers differ"});
@@ -268,19 +267,16 @@ void examine_sst_method(const server_variables& set, std::vector<finding>& found
   found.push_back(tls::good(name, method));
 }
 
-}  // namespace
-
-// MariaDB's script overrides only `databases-exclude`.
-std::vector<finding> examine_backup_filters(const std::vector<base::options::assignment>& lines,
-                                            const std::string& path) {
-  if (server_variables(lines).find("wsrep_sst_method") != "mariabackup") return {};
+/// Options for backups also leave tables out of an SST. MariaDB's script overrides only `databases-exclude`.
+void examine_backup_filters(const server_variables& set, const std::string& path,
+                            std::vector<finding>& found) {
+  if (set.find("wsrep_sst_method") != "mariabackup") return;
   const auto is_of_backups = [](std::string_view group) {
     return group == "mariabackup" || group == "mariadb-backup" || group == "xtrabackup";
   };
   const std::set<std::string> filters{"tables", "tables_exclude", "tables_file", "databases",
                                       "databases_file"};
   const my_cnf file = read_my_cnf(path, is_of_backups).value_or(my_cnf());
-  std::vector<finding> found;
   for (const my_cnf::setting& one : file.settings)
     if (const std::string name = variable_of(one.name); filters.contains(name))
       found.push_back(
@@ -288,11 +284,11 @@ std::vector<finding> examine_backup_filters(const std::vector<base::options::ass
            "move that option to the command line of your backups",
            "this filter for backups is set to '" + one.value.value_or("") +
                "', so a server that takes an SST from this one lacks the tables that it leaves out"});
-  return found;
 }
 
-server_findings examine_server(const std::vector<base::options::assignment>& lines,
-                               const std::vector<base::options::assignment>& script_lines,
+}  // namespace
+
+server_findings examine_server(const std::vector<base::options::assignment>& lines, const std::string& path,
                                bool has_bootstrap_option, bool is_durable) {
   const server_variables set(lines);
   const std::string provider = set.as_written("wsrep_provider").value_or("");
@@ -331,6 +327,7 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
                   is_durable ? short_log
                              : "with a binary log, acknowledged commits are lost if all servers lose power"));
   }
+  const auto script_lines = sst_script_lines(path);
   const wsrep::configuration configured{.of_server = as_arguments(lines),
                                         .of_scripts = as_arguments(script_lines)};
   examine_receiver(set, configured, found);
@@ -338,6 +335,7 @@ server_findings examine_server(const std::vector<base::options::assignment>& lin
   examine_server_package(found);
   examine_sst_method(set, found);
   examine_script_tls(set, server_variables(script_lines), found);
+  examine_backup_filters(set, path, found);
 
   server_findings server{
       std::move(found), {}, !bootstrap.empty(), set.as_written("user").value_or(""), {provider}};

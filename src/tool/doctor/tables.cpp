@@ -5,7 +5,6 @@
 #include <cstdio>
 #include <map>
 #include <sstream>
-#include <string_view>
 
 #include "base/format.hpp"
 #include "link/greeting.hpp"
@@ -50,7 +49,7 @@ ORDER BY 2)sql";
 
 /// A kind of row that the query gives, and the warning for such rows.
 struct table_check {
-  std::string_view kind;
+  const char* kind;
   const char* problem;  ///< `{}` stands for the names
   const char* change;
 };
@@ -109,17 +108,15 @@ result<std::vector<tls::finding>> examine_tables(const std::string& socket) {
                                                   "this server refuses new clients: " + output.error().text,
                                                   "end idle connections, or raise max_connections")};
   if (!output) return output.error();
-  std::map<std::string, std::vector<std::string>, std::less<>> names;
+  std::map<std::string, std::vector<std::string>> names;
   std::istringstream lines(*output);
   for (std::string kind, name; lines >> kind && std::getline(lines >> std::ws, name);)
     names[kind].push_back(link::printable(name));
   std::vector<tls::finding> found;
-  for (const table_check& check : table_checks) {
-    const auto named = names.find(check.kind);
-    if (named == names.end()) continue;
-    found.push_back(tls::warning(
-        "tables", fmt::format(fmt::runtime(check.problem), list_of_tables(named->second)), check.change));
-  }
+  for (const auto& [kind, problem, change] : table_checks)
+    if (names.contains(kind))
+      found.push_back(
+          tls::warning("tables", fmt::format(fmt::runtime(problem), list_of_tables(names[kind])), change));
   if (found.empty()) found.push_back(tls::good("tables", "all have InnoDB and a primary key"));
   return found;
 }

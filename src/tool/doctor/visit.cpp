@@ -124,8 +124,7 @@ class visiting {
     if (words.empty()) return add(tls::good("peer's clock", "it agrees with ours"));
     add({grade::warning, "peer's clock", "the time that we have", "it is " + words,
          "run a time service (chrony, systemd-timesyncd) on both machines, since these clocks decide whether "
-         "a "
-         "certificate is valid"});
+         "a certificate is valid"});
   }
 
   /// Lists spread, so an older one here does no harm in the group; but nobody else has the newest to copy.
@@ -135,22 +134,21 @@ class visiting {
       const std::string* const issuer = who_.security->list_issuer(one.issuer);
       if (issuer == nullptr) continue;
       const tls::revocation_list* const own = tls::find_list(who_.security->lists(), one.issuer);
-      const std::string what = "the revocation list of " + *issuer;
+      const std::string what = "the revocation list of " + *issuer, groups = tls::list_words(one);
+      const std::string ours = own == nullptr ? "none" : tls::list_words(own->id);
       if (own != nullptr && own->id == one) {
-        add(tls::good("crl", what + " here is the group's, " + tls::list_words(one)));
+        add(tls::good("crl", what + " here is the group's, " + groups));
       } else if (own == nullptr || is_newer(one, own->id)) {
-        add({grade::warning, "crl", what + " that the group has, " + tls::list_words(one),
-             own == nullptr ? "none here" : tls::list_words(own->id) + " in socket.ssl_crl here",
+        add({grade::warning, "crl", what + " that the group has, " + groups,
+             ours + (own == nullptr ? " here" : " in socket.ssl_crl here"),
              "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
-             fmt::format("the group has {} of {}, but this node has {}", tls::list_words(one), what,
-                         own == nullptr ? "none" : "only " + tls::list_words(own->id))});
+             fmt::format("the group has {} of {}, but this node has {}", groups, what,
+                         own == nullptr ? ours : "only " + ours)});
       } else {
-        add({grade::warning, "crl", what + " that is here, " + tls::list_words(own->id),
-             "the group has " + tls::list_words(one),
+        add({grade::warning, "crl", what + " that is here, " + ours, "the group has " + groups,
              "it spreads once this node is up. To spread it sooner, reload a member that has it "
              "(socket.ssl_reload)",
-             fmt::format("this node has {} of {}, but the group has only {}", tls::list_words(own->id), what,
-                         tls::list_words(one))});
+             fmt::format("this node has {} of {}, but the group has only {}", ours, what, groups)});
       }
     }
   }
@@ -180,11 +178,10 @@ class visiting {
               "this node would refuse the peer: ", link::printable(why->here),
               "correct that at this node or at the peer");
     } else {
-      add(tls::good("greeting", "'" + link::printable(theirs.name) + "' of group '" +
-                                    link::printable(theirs.group) + "', protocol " +
-                                    std::to_string(theirs.protocol_min) + " to " +
-                                    std::to_string(theirs.protocol_max) + ", policy digest " +
-                                    link::printable(theirs.policy_digest.substr(0, 16))));
+      add(tls::good("greeting", fmt::format("'{}' of group '{}', protocol {} to {}, policy digest {}",
+                                            link::printable(theirs.name), link::printable(theirs.group),
+                                            theirs.protocol_min, theirs.protocol_max,
+                                            link::printable(theirs.policy_digest.substr(0, 16)))));
     }
     if (theirs.clock != 0) judge_clock(theirs.clock - std::time(nullptr));
     judge_lists(theirs.lists);
