@@ -96,13 +96,11 @@ class examination {
                   file + " cannot be opened: " + why});
     }
     const std::string mode = "mode " + octal(about.st_mode);
-    if (!is_secret) {
-      if ((about.st_mode & 0002U) == 0) return add(good("file", what + ", " + mode));
+    if ((about.st_mode & (is_secret ? 0077U : 0002U)) == 0) return add(good("file", what + ", " + mode));
+    if (!is_secret)
       return add({grade::warning, "file", what + " that only its owner can write", mode,
                   "run `chmod o-w " + path + "`",
                   "every user can write " + file + ", and so choose whom this node trusts"});
-    }
-    if ((about.st_mode & 0077U) == 0) return add(good("file", what + ", " + mode));
     const bool is_open = (about.st_mode & 0007U) != 0 && path == from_.key_file && !from_.allows_open_key;
     add({is_open ? grade::bad : grade::warning, "file", what + " with mode 0600 or less", mode,
          "run `chmod 600 " + path + "`",
@@ -123,11 +121,8 @@ class examination {
              "correct that block, since other programs may read it differently"});
       return add(good("key", "belongs to the certificate"));
     }
-    for (const auto& [path, into] :
-         {std::pair{&from_.cert_file, &own_}, std::pair{&from_.ca_file, &anchors_}}) {
-      if (path->empty()) continue;
-      if (auto cards = inspect_file(*path)) *into = std::move(cards->certificates);
-    }
+    if (auto cards = inspect_file(from_.cert_file)) own_ = std::move(cards->certificates);
+    if (auto cards = inspect_file(from_.ca_file)) anchors_ = std::move(cards->certificates);
     if (from_.ca_file.empty() && !own_.empty()) anchors_ = {own_.front()};
     add({grade::bad, "key", "a certificate, its key and trust anchors", read.error().text,
          "correct that file", "the key and the certificates cannot be loaded: " + read.error().text});
@@ -177,22 +172,19 @@ class examination {
     std::string trouble;
     for (const int purpose : {X509_PURPOSE_SSL_SERVER, X509_PURPOSE_SSL_CLIENT})
       if (trouble.empty() && !find_chain(purpose, true).empty()) trouble = find_chain(purpose, false);
-    if (trouble.empty()) {
-      std::string to = read_->shared_pair ? "itself (a shared pair)" : own_.front().is.issuer;
-      return add(good("chain", own_.front().is.subject + " chains to " + to));
-    }
+    const std::string to = read_->shared_pair ? "itself (a shared pair)" : own_.front().is.issuer;
+    if (trouble.empty()) return add(good("chain", own_.front().is.subject + " chains to " + to));
     add({grade::bad, "chain", "a certificate that chains to socket.ssl_ca", trouble,
          "correct the certificate or socket.ssl_ca"});
   }
 
   void examine_usage() {
     const certificate_card& own = own_.front();
-    if (read_) {
-      if (const std::string why = objection(read_->own.get(), read_->shared_pair, from_.rules); !why.empty())
-        return add({grade::bad, "usage", "a node's certificate", why,
-                    "move its two files away, and make a new one with `hauberk certs --node NAME`",
-                    "a node cannot use this certificate: " + why});
-    }
+    const std::string why = read_ ? objection(read_->own.get(), read_->shared_pair, from_.rules) : "";
+    if (!why.empty())
+      return add({grade::bad, "usage", "a node's certificate", why,
+                  "move its two files away, and make a new one with `hauberk certs --node NAME`",
+                  "a node cannot use this certificate: " + why});
     if (read_ && (X509_get_key_usage(read_->own.get()) & (KU_DIGITAL_SIGNATURE | KU_KEY_AGREEMENT)) == 0)
       return add(
           {grade::bad, "usage", "a key usage with digitalSignature, or none at all", "one without it",
@@ -245,11 +237,8 @@ class examination {
     for (const certificate_card& one : in_use()) {
       const bool is_own = &one == &in_use().front();
       const bool is_anchor = !is_own && has(anchors_, one);
-      finding about = examine_dates((is_own      ? "certificate "
-                                     : is_anchor ? "trust anchor "
-                                                 : "CA certificate ") +
-                                        one.is.subject,
-                                    one.is, now_);
+      const char* const kind = is_own ? "certificate " : is_anchor ? "trust anchor " : "CA certificate ";
+      finding about = examine_dates(kind + one.is.subject, one.is, now_);
       if (is_anchor && about.how != grade::good)
         about.change = "replace the CA with `hauberk certs rotate-ca begin`";
       add(std::move(about));
@@ -345,14 +334,12 @@ class examination {
   void examine_list(const crl_card& list) {
     const std::string whose = "the list of " + list.issuer, in_full = "the revocation list of " + list.issuer;
     const grade late = is_strict() ? grade::bad : grade::warning;
-    if (!own_.empty()) {
-      if (const auto* found = find_revoked(list, own_.front()))
-        return add({grade::bad, "crl", "a certificate that is not revoked",
-                    own_.front().is.subject + " is, since " + date_words(found->when),
-                    "get a new one with `hauberk certs renew`",
-                    "this node's certificate " + own_.front().is.subject + " was revoked on " +
-                        date_words(found->when)});
-    }
+    if (const auto* found = own_.empty() ? nullptr : find_revoked(list, own_.front()))
+      return add({grade::bad, "crl", "a certificate that is not revoked",
+                  own_.front().is.subject + " is, since " + date_words(found->when),
+                  "get a new one with `hauberk certs renew`",
+                  "this node's certificate " + own_.front().is.subject + " was revoked on " +
+                      date_words(found->when)});
     if (list.this_update > now_ + clock_tolerance)
       return add({late, "crl", whose + " to be of the past", date_words(list.this_update),
                   "check the clocks here and at the CA",
@@ -394,35 +381,30 @@ class examination {
            here + " lacks the ciphers " + base::join(lacking, ":"),
            "take them out of socket.ssl_cipher in the whole group, or use another OpenSSL here"});
     }
-    const auto no_groups = missing(spoken->groups, [](SSL_CTX* on, const char* name) {
-      return SSL_CTX_set1_groups_list(on, name) == 1 ? 1 : 0;
-    });
+    const auto no_groups = missing(
+        spoken->groups, [](SSL_CTX* on, const char* name) { return SSL_CTX_set1_groups_list(on, name); });
+    const std::string groups = base::join(spoken->groups, ":"), absent = base::join(no_groups, ":");
     if (no_groups.size() == spoken->groups.size()) {
-      add({grade::bad, "groups", base::join(spoken->groups, ":"), here + " has none of them",
+      add({grade::bad, "groups", groups, here + " has none of them",
            "add P-256 to socket.ssl_groups in the whole group",
-           here + " has none of the key exchange groups " + base::join(spoken->groups, ":")});
+           here + " has none of the key exchange groups " + groups});
     } else if (no_groups.empty() || !spoken->groups_written) {
-      add(good("groups",
-               base::join(spoken->groups, ":") +
-                   (no_groups.empty() ? "" : "; " + here + " does without " + base::join(no_groups, ":"))));
+      add(good("groups", groups + (no_groups.empty() ? "" : "; " + here + " does without " + absent)));
     } else {
-      add({grade::warning, "groups", base::join(spoken->groups, ":"),
-           here + " lacks the key exchange groups " + base::join(no_groups, ":"),
+      add({grade::warning, "groups", groups, here + " lacks the key exchange groups " + absent,
            "take them out of socket.ssl_groups in the whole group, or use another OpenSSL here"});
     }
   }
 
   void examine_start() {
     const auto loaded = context::load(from_, now_, {});
-    if (!loaded)
-      return add({grade::bad, "start", "a node that starts with these options", loaded.error().text,
-                  "correct that, and run this command again",
-                  "the node would not start: " + loaded.error().text});
-    const std::string why = identity_mismatch(*loaded, loaded->own(), name_, "this node");
-    if (!why.empty())
-      return add({grade::bad, "start", "a certificate by which this node may be a member", why,
-                  "correct that, and run this command again", "the node would not start: " + why});
-    add(good("start", "a node starts with these options"));
+    const std::string why =
+        loaded ? identity_mismatch(*loaded, loaded->own(), name_, "this node") : loaded.error().text;
+    if (loaded && why.empty()) return add(good("start", "a node starts with these options"));
+    add({grade::bad, "start",
+         loaded ? "a certificate by which this node may be a member"
+                : "a node that starts with these options",
+         why, "correct that, and run this command again", "the node would not start: " + why});
   }
 
   const settings& from_;
