@@ -95,15 +95,8 @@ result<void> check_name(const std::string& what, const std::string& name, std::s
 }
 
 key_ptr make_key(key_kind kind) {
-  switch (kind) {
-    case key_kind::p256:
-      return key_ptr(EVP_EC_gen("P-256"));
-    case key_kind::p384:
-      return key_ptr(EVP_EC_gen("P-384"));
-    case key_kind::rsa3072:
-      return key_ptr(EVP_RSA_gen(3072));
-  }
-  return nullptr;
+  if (kind == key_kind::rsa3072) return key_ptr(EVP_RSA_gen(3072));
+  return key_ptr(EVP_EC_gen(kind == key_kind::p384 ? "P-384" : "P-256"));
 }
 
 /// A certificate is worth nothing beyond the life of its authority.

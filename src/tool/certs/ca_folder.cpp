@@ -109,6 +109,7 @@ result<bool> ca_folder::is_revoked(const node_in_folder& node) const {
 result<void> ca_folder::note_issued(const authority_files& by, const tls::certificate& what) const {
   auto book = tls::ledger::read(by.ledger);
   if (!book) return book.error();
+  if (book->find(what.serial) != nullptr) return {};
   book->add(what);
   return book->write(by.ledger);
 }

@@ -67,7 +67,7 @@ class ca_folder {
   /// Whether an authority that is there has revoked the certificate that this node has now. Errors: bad_file.
   [[nodiscard]] result<bool> is_revoked(const node_in_folder& node) const;
 
-  /// Notes in the ledger of `by` that it issued `what`. Errors: bad_file.
+  /// Notes in the ledger of `by` that it issued `what`, unless that is there already. Errors: bad_file.
   result<void> note_issued(const authority_files& by, const tls::certificate& what) const;
 
  private:

@@ -42,11 +42,9 @@ result<void> check_names(const std::string& node) {
 result<void> make_one_node(const certs_request& what, const std::string& node, const ca_folder& folder,
                            std::int64_t now) {
   const std::vector<std::string> names = base::options::split_list(node);
-  tls::node_request request;
-  request.name = names.front();
+  tls::node_request request{.name = names.front(), .key = kind_of(what.key)};
   request.alternatives.assign(names.begin() + 1, names.end());
   if (what.days > 0) request.days = what.days;
-  request.key = kind_of(what.key);
   const authority_files ca = folder.authority("ca");
   if (!exists(ca.pair.cert))
     return error(errc::bad_file, "there is no authority in " + folder.path() +
@@ -85,8 +83,7 @@ result<void> renew_one(const certs_request& what, const ca_folder& folder, const
                        std::int64_t now) {
   const auto old = find_node(folder, name);
   if (!old) return old.error();
-  tls::renewal how;
-  how.keeps_key = what.keeps_key;
+  tls::renewal how{.keeps_key = what.keeps_key};
   if (what.days > 0) how.days = what.days;
   if (!what.key.empty()) how.key = kind_of(what.key);
   const authority_files ca = folder.authority("ca");

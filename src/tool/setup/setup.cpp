@@ -114,10 +114,7 @@ result<void> note_if_missing(const ca_folder& authority, const node_in_folder& n
   const authority_files ca = authority.authority("ca");
   const auto is_its = tls::is_issued_by(node.files.cert, ca.pair.cert);
   if (!is_its) return is_its.error();
-  const auto book = tls::ledger::read(ca.ledger);
-  if (!book) return book.error();
-  if (!*is_its || book->find(node.card.is.serial) != nullptr) return {};
-  return authority.note_issued(ca, node.card.is);
+  return *is_its ? authority.note_issued(ca, node.card.is) : result<void>();
 }
 
 /// One that is there already stays, if the other servers would accept it.
@@ -241,8 +238,7 @@ result<void> set_up(const setup_request& what) {
                  "command with --durable yes.\n";
   if (chosen.is_strict && !what.is_strict)
     std::cout << "\nThese folders set wsrep_sync_wait=1 and innodb_snapshot_isolation=ON, as the last ones "
-                 "did. For "
-                 "MariaDB's defaults, repeat the command with --strict=no.\n";
+                 "did. For MariaDB's defaults, repeat the command with --strict=no.\n";
   if (exists(authority.crl()))
     std::cout << "\nThese folders do not revoke anything. For that, give " << authority.crl()
               << " to one server as socket.ssl_crl.\n";
