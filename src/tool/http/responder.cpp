@@ -56,19 +56,38 @@ void drop_costly_wishes(httplib::Request& request) {
   if (takes_gzip) request.set_header("Accept-Encoding", "gzip");
 }
 
+void route(const site& documents, bool is_local_only, const httplib::Request& request,
+           httplib::Response& response) {
+  const auto refuse = [&](int status, const char* reason) {
+    response.status = status;
+    response.set_content(reason, "text/plain");
+  };
+  if (is_local_only && !names_loopback(request))
+    return refuse(403,
+                  "Without TLS, the monitor answers only to the names localhost, 127.0.0.1 and [::1].\n");
+  if (request.method != "GET" && request.method != "HEAD") {
+    response.set_header("Allow", "GET, HEAD");
+    return refuse(405, "This port changes nothing, so it accepts only GET and HEAD.\n");
+  }
+  const auto found = documents(request.path);
+  if (!found) return refuse(404, "A node serves /metrics. The monitor also serves / and /status.json.\n");
+  response.status = 200;
+  response.set_content(found->content, found->type);
+}
+
 class parser : public httplib::Server {
  public:
-  parser(site documents, bool is_local_only)
-      : documents_(std::move(documents)), is_local_only_(is_local_only) {
+  parser(const site& documents, bool is_local_only) {
     set_default_headers({{"Content-Security-Policy", content_policy},
                          {"X-Content-Type-Options", "nosniff"},
                          {"Cross-Origin-Resource-Policy", "same-origin"},
                          {"Referrer-Policy", "no-referrer"},
                          {"Cache-Control", "no-store"}});
-    set_pre_routing_handler([this](const httplib::Request& request, httplib::Response& response) {
-      route(request, response);
-      return HandlerResponse::Handled;
-    });
+    set_pre_routing_handler(
+        [documents, is_local_only](const httplib::Request& request, httplib::Response& response) {
+          route(documents, is_local_only, request, response);
+          return HandlerResponse::Handled;
+        });
   }
 
   /// A template, because newer versions of cpp-httplib also want the addresses of both ends.
@@ -80,34 +99,12 @@ class parser : public httplib::Server {
     else
       process_request(stream, "", 0, "", 0, true, is_closed, drop_costly_wishes);
   }
-
- private:
-  void route(const httplib::Request& request, httplib::Response& response) const {
-    const auto refuse = [&](int status, const char* reason) {
-      response.status = status;
-      response.set_content(reason, "text/plain");
-    };
-    if (is_local_only_ && !names_loopback(request))
-      return refuse(403,
-                    "Without TLS, the monitor answers only to the names localhost, 127.0.0.1 and [::1].\n");
-    if (request.method != "GET" && request.method != "HEAD") {
-      response.set_header("Allow", "GET, HEAD");
-      return refuse(405, "This port changes nothing, so it accepts only GET and HEAD.\n");
-    }
-    const auto found = documents_(request.path);
-    if (!found) return refuse(404, "A node serves /metrics. The monitor also serves / and /status.json.\n");
-    response.status = 200;
-    response.set_content(found->content, found->type);
-  }
-
-  const site documents_;
-  const bool is_local_only_;
 };
 
 }  // namespace
 
-responder responder_for(site documents, bool is_local_only) {
-  return [shared = std::make_shared<parser>(std::move(documents), is_local_only)](const std::string& head) {
+responder responder_for(const site& documents, bool is_local_only) {
+  return [shared = std::make_shared<parser>(documents, is_local_only)](const std::string& head) {
     memory_stream stream(head);
     shared->process(stream);
     return std::move(stream.output);

@@ -19,6 +19,6 @@ using responder = std::function<std::string(const std::string& head)>;
 
 /// With `is_local_only`, a request must name a loopback host. A foreign web page could otherwise read the
 /// answers, by letting its own name resolve to 127.0.0.1.
-[[nodiscard]] responder responder_for(site documents, bool is_local_only);
+[[nodiscard]] responder responder_for(const site& documents, bool is_local_only);
 
 }  // namespace hauberk::tool::http

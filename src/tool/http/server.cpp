@@ -184,8 +184,8 @@ std::string server::url() const {
   return (has_tls() ? "https://" : "http://") + base::options::join_address(host, local_.port) + "/";
 }
 
-void server::serve(site documents, tls_source security) {
-  responder_ = responder_for(std::move(documents), clients_ == access::this_machine);
+void server::serve(const site& documents, tls_source security) {
+  responder_ = responder_for(documents, clients_ == access::this_machine);
   security_ = std::move(security);
   for (unsigned i = 0; i < connections_max; ++i) threads_.emplace_back([this] { work(); });
 }

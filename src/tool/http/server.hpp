@@ -36,7 +36,7 @@ class server {
   result<void> listen(const std::string& flag, const std::string& address, access clients);
   /// Starts the threads. `security` is asked for each connection, and is for `by_certificate`.
   void serve(
-      site documents, tls_source security = [] { return std::nullopt; });
+      const site& documents, tls_source security = [] { return std::nullopt; });
   /// For a browser. If it listens at all addresses, the host is a name in its certificate. After `serve`.
   [[nodiscard]] std::string url() const;
 
