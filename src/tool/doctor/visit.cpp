@@ -20,17 +20,54 @@ using tls::grade;
 
 constexpr const char* resolvable = "a name that resolves";
 
+/// Nothing if nobody listens there.
+std::optional<tls::glimpse> glimpse_at(const visitor& who, const std::string& address) {
+  auto line = caller::dial(address, who.dial_patience);
+  if (!line) return std::nullopt;
+  line->set_patience(who.patience);
+  const auto send = [&](std::span<const std::byte> bytes) { return line->send(bytes).has_value(); };
+  const auto receive = [&](std::span<std::byte> into) {
+    const auto got = line->receive(into);
+    return got ? *got : 0;
+  };
+  return tls::take_glimpse(send, receive);
+}
+
+/// For a visit that never came to words: what the peer shows to anybody, and what of it stands in our way.
+void look_closer(const visitor& who, const std::string& address, std::vector<finding>& all) {
+  const auto look = glimpse_at(who, address);
+  if (!look) return;
+  if (look->chain.empty()) {
+    if (!who.security) return;
+    all.push_back({grade::warning, "presents", "a TLS server with a certificate", "no certificate is shown",
+                   "check that a Hauberk node with TLS listens at this address",
+                   "the peer shows no certificate"});
+    return;
+  }
+  if (!who.security)
+    all.push_back({grade::bad, "encryption", "a plaintext group (socket.ssl=no)", "the peer speaks TLS",
+                   "give this node certificates of its group's CA",
+                   "the peer speaks TLS, but this node has socket.ssl=no"});
+  const tls::certificate_card& own = look->chain.front();
+  const std::string names = base::join(own.is.names, ", ");
+  all.push_back(tls::good(
+      "presents", link::printable(look->version + ", " + look->cipher + "; certificate " + own.is.subject +
+                                  ", names " + names + ", issuer " + own.is.issuer + ", " + own.key +
+                                  ", SHA-256 " + own.is.fingerprint)));
+  finding dates = tls::examine_dates("the peer's certificate", own.is, who.now);
+  if (dates.how == grade::bad) all.push_back(std::move(dates));
+}
+
 class visiting {
  public:
-  visiting(const visitor& who, caller line) : who_(who), with_(std::move(line), who.security, who.mine) {}
+  visiting(const visitor& who, std::string address, caller line)
+      : who_(who), address_(std::move(address)), with_(std::move(line), who.security, who.mine) {}
 
   std::vector<finding> run() {
     with_.set_patience(who_.patience);
     if (secure()) greet();
     return std::move(all_);
   }
-  /// It never came to words: TLS may show more.
-  [[nodiscard]] bool is_speechless() const { return is_speechless_; }
 
  private:
   void add(finding one) { all_.push_back(std::move(one)); }
@@ -49,10 +86,10 @@ class visiting {
   bool secure() {
     if (const auto done = with_.secure(); !done) {
       if (blame_path(done.error())) return false;
-      is_speechless_ = true;
       add_bad("handshake", "TLS as socket.ssl_* says, each side with a certificate that the other takes",
               "the connection to this peer failed: ", link::printable(done.error().text),
               "check the address, and the certificates and socket.ssl options of both nodes");
+      look_closer(who_, address_, all_);
       return false;
     }
     add(tls::good("handshake", who_.security ? with_.version() + ", " + with_.cipher()
@@ -97,10 +134,10 @@ class visiting {
     auto answer = sent ? with_.next_message() : result<wire::message>(sent.error());
     if (answer) return judge(*answer);
     if (blame_path(answer.error())) return;
-    is_speechless_ = !who_.security;
     add_bad("acceptance", "a hello from a node of group '" + who_.mine.group + "'",
             "the peer did not accept this node: ", link::printable(answer.error().text),
             "see the peer's log, which says why");
+    if (!who_.security) look_closer(who_, address_, all_);
   }
 
   void judge(const wire::message& answer) {
@@ -191,50 +228,10 @@ class visiting {
   }
 
   const visitor& who_;
+  const std::string address_;
   conversation with_;
   std::vector<finding> all_;
-  bool is_speechless_ = false;
 };
-
-// ---- when TLS failed ----
-
-/// Nothing if nobody listens there.
-std::optional<tls::glimpse> glimpse_at(const visitor& who, const std::string& address) {
-  auto line = caller::dial(address, who.dial_patience);
-  if (!line) return std::nullopt;
-  line->set_patience(who.patience);
-  const auto send = [&](std::span<const std::byte> bytes) { return line->send(bytes).has_value(); };
-  const auto receive = [&](std::span<std::byte> into) {
-    const auto got = line->receive(into);
-    return got ? *got : 0;
-  };
-  return tls::take_glimpse(send, receive);
-}
-
-/// What the peer shows to anybody, and what of it stands in our way.
-void look_closer(const visitor& who, const std::string& address, std::vector<finding>& all) {
-  const auto look = glimpse_at(who, address);
-  if (!look) return;
-  if (look->chain.empty()) {
-    if (!who.security) return;
-    all.push_back({grade::warning, "presents", "a TLS server with a certificate", "no certificate is shown",
-                   "check that a Hauberk node with TLS listens at this address",
-                   "the peer shows no certificate"});
-    return;
-  }
-  if (!who.security)
-    all.push_back({grade::bad, "encryption", "a plaintext group (socket.ssl=no)", "the peer speaks TLS",
-                   "give this node certificates of its group's CA",
-                   "the peer speaks TLS, but this node has socket.ssl=no"});
-  const tls::certificate_card& own = look->chain.front();
-  const std::string names = base::join(own.is.names, ", ");
-  all.push_back(tls::good(
-      "presents", link::printable(look->version + ", " + look->cipher + "; certificate " + own.is.subject +
-                                  ", names " + names + ", issuer " + own.is.issuer + ", " + own.key +
-                                  ", SHA-256 " + own.is.fingerprint)));
-  finding dates = tls::examine_dates("the peer's certificate", own.is, who.now);
-  if (dates.how == grade::bad) all.push_back(std::move(dates));
-}
 
 }  // namespace
 
@@ -270,10 +267,7 @@ std::vector<finding> visit(const visitor& who, const std::string& address) {
     return {{grade::bad, "reach", "a node that listens there", why,
              "start it, or correct the address, the network or the firewall", problem}};
   }
-  visiting one(who, std::move(*line));
-  std::vector<finding> all = one.run();
-  if (one.is_speechless()) look_closer(who, address, all);
-  return all;
+  return visiting(who, address, std::move(*line)).run();
 }
 
 std::optional<tls::certificate> certificate_shown_at(const std::string& address) {
