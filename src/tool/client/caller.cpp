@@ -14,45 +14,8 @@
 #include "net/path.hpp"
 
 namespace hauberk::tool {
-namespace {
 
 using std::chrono::steady_clock;
-
-int milliseconds_until(steady_clock::time_point until) {
-  const auto left =
-      std::chrono::duration_cast<std::chrono::milliseconds>(until - steady_clock::now()).count();
-  return static_cast<int>(std::clamp<std::int64_t>(left, 0, 3'600'000));
-}
-
-/// Whether `file` is ready for `what` by then.
-bool is_ready(int file, short what, steady_clock::time_point until) {
-  pollfd watched = {file, what, 0};
-  for (;;) {
-    const int count = ::poll(&watched, 1, milliseconds_until(until));
-    if (count >= 0 || errno != EINTR) return count > 0;
-  }
-}
-
-/// A connected socket, or -1 with the reason as errno.
-int connect_to(const addrinfo& where, steady_clock::time_point until) {
-  const int file = ::socket(where.ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  if (file < 0) return -1;
-  int reason = ::connect(file, where.ai_addr, where.ai_addrlen) == 0 ? 0 : errno;
-  if (reason == EINPROGRESS) {
-    socklen_t size = sizeof reason;
-    if (!is_ready(file, POLLOUT, until)) {
-      reason = ETIMEDOUT;
-    } else if (::getsockopt(file, SOL_SOCKET, SO_ERROR, &reason, &size) != 0) {
-      reason = errno;
-    }
-  }
-  if (reason == 0) return file;
-  ::close(file);
-  errno = reason;
-  return -1;
-}
-
-}  // namespace
 
 result<address_list> resolve(const std::string& host, std::uint16_t port) {
   addrinfo wanted{}, *found = nullptr;
@@ -71,9 +34,9 @@ result<caller> caller::dial(const std::string& address, std::chrono::millisecond
   if (!found) return found.error();
   int reason = EHOSTUNREACH;
   for (const addrinfo* each = found->get(); each != nullptr; each = each->ai_next) {
-    const int file = connect_to(*each, until);
-    if (file >= 0) return caller(file, until);
-    reason = errno;
+    caller made(::socket(each->ai_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0), until);
+    reason = made.file_ < 0 ? errno : made.connect(*each);
+    if (reason == 0) return made;
   }
   return error(reason == ETIMEDOUT ? errc::timed_out : errc::refused, std::strerror(reason));
 }
@@ -87,8 +50,23 @@ caller::~caller() {
 void caller::set_patience(std::chrono::milliseconds patience) { until_ = steady_clock::now() + patience; }
 
 result<void> caller::wait(short what) const {
-  if (is_ready(file_, what, until_)) return {};
-  return error(errc::timed_out, "the peer did not answer in time");
+  pollfd watched = {file_, what, 0};
+  for (;;) {
+    const auto left = std::chrono::duration_cast<std::chrono::milliseconds>(until_ - steady_clock::now());
+    const int count =
+        ::poll(&watched, 1, static_cast<int>(std::clamp<std::int64_t>(left.count(), 0, 3'600'000)));
+    if (count > 0) return {};
+    if (count == 0 || errno != EINTR) return error(errc::timed_out, "the peer did not answer in time");
+  }
+}
+
+int caller::connect(const addrinfo& where) const {
+  if (::connect(file_, where.ai_addr, where.ai_addrlen) == 0) return 0;
+  if (errno != EINPROGRESS) return errno;
+  if (!wait(POLLOUT)) return ETIMEDOUT;
+  int reason = 0;
+  socklen_t size = sizeof reason;
+  return ::getsockopt(file_, SOL_SOCKET, SO_ERROR, &reason, &size) == 0 ? reason : errno;
 }
 
 std::string caller::lost_packets() const { return net::lost_packets(file_); }

@@ -51,6 +51,8 @@ class caller {
   using time = std::chrono::steady_clock::time_point;
   caller(int file, time until) : file_(file), until_(until) {}
   [[nodiscard]] result<void> wait(short what) const;
+  /// 0, or the reason as an errno.
+  [[nodiscard]] int connect(const addrinfo& where) const;
 
   int file_;
   time until_;
