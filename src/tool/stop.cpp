@@ -6,7 +6,6 @@
 
 #include <array>
 #include <cerrno>
-#include <cstdint>
 
 #include "base/assert.hpp"
 
@@ -23,32 +22,23 @@ void stop::request() noexcept {
   wake();
 }
 
-void stop::wake() const noexcept {
-  const std::uint64_t one = 1;
-  // It fails only when the counter is full: then whoever waits is awake already.
-  if (::write(event_, &one, sizeof one) < 0) return;
-}
+// It fails only when the counter is full: then whoever waits is awake already.
+void stop::wake() const noexcept { ::eventfd_write(event_, 1); }
 
 // A request stays: it is looked at before each wait.
-void stop::take_wake() const noexcept {
-  std::uint64_t count = 0;
-  if (::read(event_, &count, sizeof count) < 0) return;
-}
-
-bool stop::wait_readable(int file) const {
+bool stop::wait_readable(int file, std::chrono::milliseconds time) const {
   std::array<pollfd, 2> watched = {pollfd{file, POLLIN, 0}, pollfd{event_, POLLIN, 0}};
-  while (!requested()) {
-    if (::poll(watched.data(), watched.size(), -1) < 0 && errno != EINTR) return !requested();
-    if (watched[0].revents != 0) return !requested();
-    if (watched[1].revents != 0) return take_wake(), false;
-  }
+  if (requested()) return false;
+  while (::poll(watched.data(), watched.size(), static_cast<int>(time.count())) < 0)
+    if (errno != EINTR) return !requested();
+  if (watched[0].revents != 0) return !requested();
+  eventfd_t wakes = 0;
+  ::eventfd_read(event_, &wakes);
   return false;
 }
 
 bool stop::wait(std::chrono::milliseconds time) const {
-  pollfd watched = {event_, POLLIN, 0};
-  if (requested()) return false;
-  if (::poll(&watched, 1, static_cast<int>(time.count())) > 0) take_wake();
+  (void)wait_readable(-1, time);  // poll passes over a negative file
   return !requested();
 }
 

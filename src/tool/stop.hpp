@@ -17,14 +17,13 @@ class stop {
   /// Whoever waits, or will wait next, returns early and looks at what there is to do.
   void wake() const noexcept;
   [[nodiscard]] bool requested() const noexcept { return requested_.load(std::memory_order_acquire); }
-  /// Waits until `file` can be read (true), or a stop is requested or somebody wakes us (false).
-  [[nodiscard]] bool wait_readable(int file) const;
-  /// Waits for `time` to pass, or to be woken (true), or a stop to be requested (false). A negative time
-  /// never passes.
-  [[nodiscard]] bool wait(std::chrono::milliseconds time) const;
+  /// True once `file` can be read. False if `time` passes, a stop is requested or somebody wakes us.
+  [[nodiscard]] bool wait_readable(int file, std::chrono::milliseconds time = for_ever) const;
+  /// Waits for `time` to pass, or to be woken (true), or a stop to be requested (false).
+  [[nodiscard]] bool wait(std::chrono::milliseconds time = for_ever) const;
 
  private:
-  void take_wake() const noexcept;
+  static constexpr std::chrono::milliseconds for_ever{-1};
 
   int event_ = -1;
   std::atomic<bool> requested_ = false;

@@ -125,7 +125,7 @@ class node {
   void send_and_leave(group& seat, source& input) {
     const auto sent = send_all(seat, input);
     if (!sent) send_failure_ = log_.said(sent.error());
-    while (what_.stay && sent && state_.leave.wait(-1ms)) continue;
+    while (what_.stay && sent && state_.leave.wait()) continue;
     // Who asked to leave by a signal does not wait long; the end of the input may, for what is in flight.
     const auto limit = state_.leave.requested() ? 10s : 60s;
     if (const auto left = seat.leave(limit); !left && left.error().code != errc::closed)
@@ -150,7 +150,7 @@ class node {
             return offered.error().code == errc::closed ? result<void>() : offered;
           break;
         case feed::step::wait:
-          (void)state_.leave.wait(-1ms);
+          (void)state_.leave.wait();
           break;
         case feed::step::done:
           return reading;
