@@ -21,13 +21,12 @@ namespace {
 
 using namespace std::chrono_literals;
 
-void tell_systemd(const view& now, const std::string& own_name, waiting_status& waiting) {
-  if (!now.primary) return waiting.begin("has no quorum, and waits for other members");
-  waiting.end();
+void tell_systemd(const view& now, const std::string& own_name, service_status& service) {
+  if (!now.primary) return service.show_waiting("has no quorum, and waits for other members");
   const auto own = std::ranges::find(now.members, own_name, &member::name);
   const bool is_in = own != now.members.end() && !own->catching_up;
-  service_status::show(fmt::format("{}; members: {}", is_in && own->weight > 0 ? "votes" : "has no vote",
-                                   base::join(now.members, ", ", &member::name)));
+  service.show(fmt::format("{}; members: {}", is_in && own->weight > 0 ? "votes" : "has no vote",
+                           base::join(now.members, ", ", &member::name)));
   if (is_in) service_status::say_started();
 }
 
@@ -63,7 +62,7 @@ struct key_check {
 
 /// Until its farewell, or until it has left for lack of a key.
 int arbitrate(group& seat, const std::string& name, key_check& key, reloader& files, wishes& asked,
-              waiting_status& waiting, const logger& log) {
+              service_status& service, const logger& log) {
   std::future<result<void>> leaving;
   for (;;) {
     const bool has_left = leaving.valid() && leaving.wait_for(0s) == std::future_status::ready;
@@ -80,7 +79,7 @@ int arbitrate(group& seat, const std::string& name, key_check& key, reloader& fi
         return bad_usage;
       }
       key.is_first_view = false;
-      tell_systemd(*now, name, waiting);
+      tell_systemd(*now, name, service);
     }
     if (const auto* last = std::get_if<farewell>(&*next)) {
       if (!last->reason) return done;
@@ -93,10 +92,9 @@ int arbitrate(group& seat, const std::string& name, key_check& key, reloader& fi
 
 int run_arbitrator(const arbitrator_request& what) {
   const logger log(what.log_level, what.log_json);
-  waiting_status waiting;
+  service_status service;
   const auto failed = [&](const error& problem) {
-    waiting.end();
-    service_status::show(problem.text);
+    service.show(problem.text);
     return log.said(problem);
   };
   wishes asked;
@@ -117,12 +115,12 @@ int run_arbitrator(const arbitrator_request& what) {
   if (!options) return failed(options.error());
   if (const auto allowed = check_beside_server(*options); !allowed) return failed(allowed.error());
 
-  const service_status service(10s);
-  waiting.begin("waits for the cluster " + *options->get("group.name"));
+  service.say_started_after(10s);
+  service.show_waiting("waits for the cluster " + *options->get("group.name"));
   host hooks;
   hooks.write = [&](const log_line& line) {
     log(line);
-    waiting.handle_log(line);
+    service.handle_log(line);
   };
   const std::filesystem::path unprotected = unprotected_history(*options);
   std::error_code unknown;
@@ -136,7 +134,7 @@ int run_arbitrator(const arbitrator_request& what) {
     }
     asked.is_member = true;
     reloader files(read, log);
-    const int code = arbitrate(*seat, *options->get("node.name"), key, files, asked, waiting, log);
+    const int code = arbitrate(*seat, *options->get("node.name"), key, files, asked, service, log);
     if (!key.failure) return code;
   }
   // Only a view tells of the servers, and rows may have come with the first one. The file is closed by now.

@@ -5,8 +5,10 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <condition_variable>
 #include <cstddef>
 #include <cstdlib>
+#include <stop_token>
 
 #include "base/characters.hpp"
 
@@ -29,39 +31,39 @@ void notify(const std::string& state) {
   ::close(from);
 }
 
-}  // namespace
-
-service_status::service_status(std::chrono::milliseconds patience)
-    : timer_([this, patience] {
-        if (end_.wait(patience)) say_started();
-      }) {}
-
-service_status::~service_status() {
-  end_.request();
-  timer_.join();
-}
-
-void service_status::show(std::string words) {
+void notify_status(std::string words) {
   std::ranges::replace_if(words, base::is_control, ' ');  // a second line would be a command
   notify("STATUS=" + words);
 }
 
+}  // namespace
+
 void service_status::say_started() { notify("READY=1"); }
 
-void waiting_status::begin(const std::string& words) {
+void service_status::say_started_after(std::chrono::milliseconds patience) {
+  timer_ = std::jthread([patience](const std::stop_token& end) {
+    std::mutex own;
+    std::unique_lock hold(own);
+    std::condition_variable_any().wait_for(hold, end, patience, [] { return false; });
+    if (!end.stop_requested()) say_started();
+  });
+}
+
+void service_status::show_waiting(const std::string& words) {
   const std::lock_guard lock(mutex_);
   if (words_ == words) return;  // the log gives each reason only once
   words_ = words;
   refuser_.clear();
-  service_status::show(words_);
+  notify_status(words_);
 }
 
-void waiting_status::end() {
+void service_status::show(const std::string& words) {
   const std::lock_guard lock(mutex_);
   words_.clear();
+  notify_status(words);
 }
 
-void waiting_status::handle_log(const log_line& line) {
+void service_status::handle_log(const log_line& line) {
   const auto field = [&](std::string_view key) {
     const auto found = std::ranges::find(line.fields, key, &log_field::key);
     return found == line.fields.end() ? std::string_view() : found->value;
@@ -72,7 +74,7 @@ void waiting_status::handle_log(const log_line& line) {
   const std::lock_guard lock(mutex_);
   if (words_.empty() || (!is_refusal && !refuser_.empty() && refuser_ != address)) return;
   refuser_ = is_refusal ? address : "";
-  service_status::show(words_ + "; " + std::string(reason));
+  notify_status(words_ + "; " + std::string(reason));
 }
 
 }  // namespace hauberk::tool
