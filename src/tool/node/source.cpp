@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <string_view>
 #include <utility>
 
 namespace hauberk::tool {
@@ -16,7 +17,11 @@ constexpr std::size_t read_bytes = 256 * 1024;
 }  // namespace
 
 line_source::line_source(int file, std::string name, std::uint64_t line_bytes_max)
-    : file_(file), name_(std::move(name)), line_bytes_max_(line_bytes_max), buffer_(read_bytes) {}
+    : file_(file),
+      name_(std::move(name)),
+      line_bytes_max_(line_bytes_max),
+      buffer_(read_bytes),
+      at_end_(file < 0) {}
 
 line_source::~line_source() {
   if (file_ >= 0) ::close(file_);
@@ -41,41 +46,31 @@ bool line_source::has_unread() {
   if (begin_ != end_) return true;
   pollfd now = {file_, POLLIN, 0};
   char next = 0;
-  return !at_end_ && file_ >= 0 && ::poll(&now, 1, 0) > 0 && ::read(file_, &next, 1) > 0;
+  return !at_end_ && ::poll(&now, 1, 0) > 0 && ::read(file_, &next, 1) > 0;
 }
 
 batch line_source::take_lines() {
   batch lines;
   std::size_t bytes = 0;
   while (lines.size() < batch_payloads_max) {
-    const auto* const from = buffer_.data() + searched_;
-    const auto* newline = static_cast<const std::byte*>(std::memchr(from, '\n', end_ - searched_));
-    const bool is_last = newline == nullptr && at_end_ && begin_ != end_;
-    if (newline == nullptr && !is_last) {
-      searched_ = end_;
-      break;
-    }
-    const std::size_t stop_at = is_last ? end_ : static_cast<std::size_t>(newline - buffer_.data());
-    const std::size_t size = stop_at - begin_;
+    const std::string_view text(reinterpret_cast<const char*>(buffer_.data()), end_);
+    searched_ = std::min(text.find('\n', searched_), end_);
+    if (searched_ == end_) break;
+    const std::size_t size = searched_ - begin_;
     if (size > line_bytes_max_ || (!lines.empty() && bytes + size > batch_bytes_max)) break;
     lines.emplace_back(buffer_.data() + begin_, size);
     bytes += size;
     ++lines_;
-    begin_ = searched_ = is_last ? end_ : stop_at + 1;
+    begin_ = ++searched_;
   }
   return lines;
 }
 
 /// False when waiting was stopped, or somebody woke us.
 result<bool> line_source::read_more(const stop& until) {
-  if (file_ < 0) {  // started with standard input closed
-    at_end_ = true;
-    return true;
-  }
   if (!until.wait_readable(file_)) return false;
   if (begin_ > 0) {  // a line that was begun moves to the front
-    std::copy(buffer_.begin() + static_cast<std::ptrdiff_t>(begin_),
-              buffer_.begin() + static_cast<std::ptrdiff_t>(end_), buffer_.begin());
+    std::memmove(buffer_.data(), buffer_.data() + begin_, end_ - begin_);
     searched_ -= begin_;
     end_ -= begin_;
     begin_ = 0;
@@ -84,7 +79,8 @@ result<bool> line_source::read_more(const stop& until) {
   const ssize_t got = ::read(file_, buffer_.data() + end_, buffer_.size() - end_);
   if (got < 0 && errno != EINTR && errno != EAGAIN)
     return error{errc::bad_file, "cannot read " + name_ + ": " + std::strerror(errno)};
-  if (got == 0) at_end_ = true;
+  at_end_ = got == 0;
+  if (at_end_ && end_ != 0) buffer_[end_++] = std::byte{'\n'};  // the last line lacks its own
   if (got > 0) end_ += static_cast<std::size_t>(got);
   return true;
 }

@@ -39,7 +39,7 @@ class source {
 /// last newline is a line unless it is empty.
 class line_source final : public source {
  public:
-  /// Takes over `file`. `name` is for messages; longer lines than `line_bytes_max` are an error.
+  /// Takes over `file` (-1 = no input). `name` is for messages; lines above `line_bytes_max` are an error.
   line_source(int file, std::string name, std::uint64_t line_bytes_max);
   ~line_source() override;
   result<batch> next(const stop& until) override;
@@ -55,7 +55,7 @@ class line_source final : public source {
   std::uint64_t line_bytes_max_, lines_ = 0;
   std::vector<std::byte> buffer_;
   std::size_t begin_ = 0, searched_ = 0, end_ = 0;  // of what was read; no newline in [begin_, searched_)
-  bool at_end_ = false;
+  bool at_end_;
 };
 
 /// `count` payloads of `size` bytes that begin with the name and a number, `rate` a second (0 = no limit).
