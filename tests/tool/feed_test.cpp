@@ -121,7 +121,6 @@ TEST_F(Feed, SaysWhatTheStreamLacks) {
 TEST_F(Feed, ABatchThatTheWindowNeverTakesGoesOneByOne) {
   read({"a", "b"});
   EXPECT_TRUE(refused(errc::payload_too_large)) << "of several";
-  EXPECT_EQ(feed_.offered_bytes(), 1U);
   EXPECT_THAT(offered(), ElementsAre("a"));
   EXPECT_FALSE(refused(errc::payload_too_large)) << "one that is too large is an error";
 }

@@ -1,7 +1,6 @@
 #include "tool/node/feed.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <span>
 #include <utility>
 
@@ -22,30 +21,18 @@ void feed::add(const batch& read) {
     waiting_.push_back({++read_, std::string(reinterpret_cast<const char*>(one.data()), one.size())});
 }
 
-/// How many of those that wait make one batch.
-std::size_t feed::fitting() const {
-  std::size_t count = 0, bytes = 0;
-  for (; count < std::min(waiting_.size(), payloads_max_); ++count) {
-    bytes += waiting_[count].bytes.size();
-    if (count != 0 && bytes > source::batch_bytes_max) break;
-  }
-  return count;
-}
-
-std::size_t feed::offered_bytes() const {
-  const std::lock_guard hold(mutex_);
-  std::size_t bytes = 0;
-  for (std::size_t i = fitting(); i-- != 0;) bytes += waiting_[i].bytes.size();
-  return bytes;
-}
-
 // The receiving thread may see the message before its ticket is known here: it waits for the lock.
 result<bool> feed::offer(const broadcaster& broadcast) {
   const std::lock_guard hold(mutex_);
   if (is_in_doubt_ || waiting_.empty()) return false;
-  const std::size_t count = fitting();
   batch first;
-  for (std::size_t i = 0; i < count; ++i) first.push_back(std::as_bytes(std::span(waiting_[i].bytes)));
+  std::size_t bytes = 0;
+  for (const payload& one : waiting_) {
+    bytes += one.bytes.size();
+    if (first.size() == payloads_max_ || (!first.empty() && bytes > source::batch_bytes_max)) break;
+    first.push_back(std::as_bytes(std::span(one.bytes)));
+  }
+  const std::size_t count = first.size();
   const auto ticket = broadcast(first);
   if (!ticket) {
     if (ticket.error().code == errc::not_primary) is_in_doubt_ = open_ != 0;
@@ -88,12 +75,8 @@ void feed::doubt() {
 
 // All that wait were read later than any that was on its way.
 void feed::take_back_lost() {
-  std::deque<payload> lost;
-  for (flight& one : flying_)
-    if (one.state == flight::lost) lost.push_back(std::move(one.what));
-  flying_.clear();
-  waiting_.insert(waiting_.begin(), std::make_move_iterator(lost.begin()),
-                  std::make_move_iterator(lost.end()));
+  for (; !flying_.empty(); flying_.pop_back())
+    if (flying_.back().state == flight::lost) waiting_.push_front(std::move(flying_.back().what));
   is_in_doubt_ = false;
 }
 

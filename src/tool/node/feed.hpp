@@ -36,8 +36,6 @@ class feed {
   /// something has happened since `next` said to send; ask it again.
   using broadcaster = std::function<result<ticket_t>(const batch&)>;
   result<bool> offer(const broadcaster& broadcast);
-  /// Bytes of what `offer` would give now.
-  [[nodiscard]] std::size_t offered_bytes() const;
 
   // The receiving thread.
 
@@ -64,7 +62,6 @@ class feed {
     payload what;
     enum { open, over, lost } state = open;
   };
-  [[nodiscard]] std::size_t fitting() const;
   void take_back_lost();
 
   stop& sender_;

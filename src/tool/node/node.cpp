@@ -160,12 +160,16 @@ class node {
   }
 
   result<void> offer(group& seat) {
-    const auto accepted = feed_.offer([&](const batch& payloads) { return seat.broadcast(payloads); });
+    std::size_t bytes = 0;
+    const auto accepted = feed_.offer([&](const batch& payloads) {
+      for (const auto& one : payloads) bytes += one.size();
+      return seat.broadcast(payloads);
+    });
     if (accepted) {
       if (*accepted && std::exchange(lacks_quorum_, false))
         log_(log_level::info, "primary again: sending goes on");
     } else if (accepted.error().code == errc::window_full) {
-      auto waited = seat.wait_writable(feed_.offered_bytes(), 100ms);
+      auto waited = seat.wait_writable(bytes, 100ms);
       if (!waited && waited.error().code == errc::closed) return waited.error();
     } else if (accepted.error().code == errc::not_primary) {
       if (!std::exchange(lacks_quorum_, true))
