@@ -26,13 +26,9 @@ std::optional<std::string> quoted(std::string_view text) {
 std::string harmless(std::string_view text) {
   if (std::none_of(text.begin(), text.end(), base::is_control)) return std::string(text);
   std::string shown;
-  for (const char c : text) {
-    if (base::is_control(c)) {
-      shown += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
-    } else {
-      shown += c;
-    }
-  }
+  for (const char c : text)
+    shown +=
+        base::is_control(c) ? fmt::format("\\x{:02x}", static_cast<unsigned char>(c)) : std::string(1, c);
   return shown;
 }
 
@@ -95,12 +91,10 @@ line printer::operator()(const view& what) {
     if (one.arbitrator) text += "(arbitrator)";
     if (one.weight != 1) text += "(weight " + std::to_string(one.weight) + ')';
   }
-  if (what.primary)
-    text += listed("joined", what.joined) + listed("left", what.left) + listed("lost", what.lost) +
-            listed("evicted", what.evicted);
-  text += '\n';
-  if (what.primary)
-    for (const auto& one : what.members) text += certificate_line(one);
+  if (!what.primary) return text + '\n';
+  text += listed("joined", what.joined) + listed("left", what.left) + listed("lost", what.lost) +
+          listed("evicted", what.evicted) + '\n';
+  for (const auto& one : what.members) text += certificate_line(one);
   return text;
 }
 

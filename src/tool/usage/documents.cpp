@@ -1,4 +1,7 @@
 // The manual page and the completion for bash. Both are made from the description of the command line.
+#include <algorithm>
+#include <iterator>
+#include <map>
 #include <vector>
 
 #include "base/format.hpp"
@@ -17,15 +20,12 @@ std::vector<const CLI::Option*> options_of(const CLI::App& command) {
   return command.get_options([](const CLI::Option* one) { return !one->get_group().empty(); });
 }
 
-/// The tool itself is the first, and each command stands before its own subcommands.
-std::vector<named_command> commands_of(const CLI::App& tool) {
-  std::vector<named_command> all{{tool.get_name(), &tool, options_of(tool)}};
-  for (std::size_t at = 0; at < all.size(); ++at) {
-    std::vector<named_command> below;
-    for (const CLI::App* one : all[at].is->get_subcommands({}))
-      below.push_back({all[at].name + " " + one->get_name(), one, options_of(*one)});
-    all.insert(all.begin() + static_cast<std::ptrdiff_t>(at) + 1, below.begin(), below.end());
-  }
+/// Each command stands before its own subcommands. `above`: the names above it, each followed by a blank.
+std::vector<named_command> commands_of(const CLI::App& command, const std::string& above = "") {
+  const std::string name = above + command.get_name();
+  std::vector<named_command> all{{name, &command, options_of(command)}};
+  for (const CLI::App* one : command.get_subcommands({}))
+    std::ranges::copy(commands_of(*one, name + " "), std::back_inserter(all));
   return all;
 }
 
@@ -38,19 +38,14 @@ std::string value_name(const CLI::Option& option) {
 }
 
 std::string roff(std::string_view text) {
+  static const std::map<char, const char*> escapes = {
+      {'\\', "\\e"},
+      {'\'', "\\(aq"},
+      {'-', "\\-"},
+      {'\n', "\n\\&"},
+      {',', ",\\:"}};        // a long list of choices may be broken here
   std::string made = "\\&";  // a dot would begin a request
-  for (const char one : text) {
-    if (one == '\\')
-      made += "\\e";
-    else if (one == '\'')
-      made += "\\(aq";
-    else if (one == ',')
-      made += ",\\:";  // a long list of choices may be broken here
-    else if (one == '-')
-      made += "\\-";
-    else
-      made += one == '\n' ? std::string("\n\\&") : std::string(1, one);
-  }
+  for (const char one : text) made += escapes.contains(one) ? escapes.at(one) : std::string(1, one);
   return made + '\n';
 }
 
