@@ -24,7 +24,7 @@ void endings::take_message(position_t at, const base::seat_id& sender, std::span
 
 void endings::take_view(position_t at, const replica::view& now) {
   verdicts::membership members;
-  for (const replica::member& one : now.members) members.cards.push_back(one.card);
+  for (const replica::member& one : now.members) members.push_back(one.card);
   judged_.take(at, std::move(members), now.joined.empty() ? std::nullopt : std::optional(now.number));
   settle(false);
 }
@@ -71,7 +71,7 @@ void endings::take_part(const verdicts::write_set& one) {
 void endings::take(const verdicts::membership& now) {
   for (auto stream = open_.begin(); stream != open_.end();) {
     const auto is_its = [&](const std::string& card) { return card.find(stream->first.first) != card.npos; };
-    stream = std::ranges::any_of(now.cards, is_its) ? std::next(stream) : end(stream, ending::rolled_back);
+    stream = std::ranges::any_of(now, is_its) ? std::next(stream) : end(stream, ending::rolled_back);
   }
 }
 

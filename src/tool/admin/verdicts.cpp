@@ -35,17 +35,13 @@ void verdicts::take(position_t at, const base::seat_id& sender, const server_mes
                     .is = !is_tested || (is_young && has_met_none) ? verdict::passed : verdict::unknown,
                     .may_be_resent = !is_young,
                     .decision = said.has_ddl() ? std::optional(verdict::unknown) : std::nullopt});
-  note_touch(at, by);
+  if (std::exchange(last_source_, by) != by) last_touch_of_others_ = last_touch_;
+  last_touch_ = at;
   paths_ += static_cast<std::uint64_t>(said.shared_size() + said.reference_size() + said.update_size() +
                                        said.exclusive_size());
   if (paths_ < young_paths) return;
   paths_ = 0;
   horizon_ = at;
-}
-
-void verdicts::note_touch(position_t at, const source& by) {
-  if (std::exchange(last_source_, by) != by) last_touch_of_others_ = last_touch_;
-  last_touch_ = at;
 }
 
 void verdicts::take(position_t at, membership view, std::optional<std::uint64_t> admits) {

@@ -30,9 +30,7 @@ class verdicts {
     std::optional<verdict> decision{};
     int successes_over_failures = 0;
   };
-  struct membership {
-    std::vector<std::string> cards;
-  };
+  using membership = std::vector<std::string>;  ///< the cards of a view
   using entry = std::variant<write_set, membership>;
 
   /// Servers tell verdicts of 32,768 positions at most.
@@ -53,7 +51,6 @@ class verdicts {
   void hear(const wsrep::wire::Message& said);
   void count(const wsrep::wire::DdlVote& vote);
   void skip(position_t at, const wsrep::wire::Skip& said);
-  void note_touch(position_t at, const source& by);
 
   std::deque<std::pair<position_t, entry>> waiting_;
   std::optional<std::uint64_t> admitting_view_;
