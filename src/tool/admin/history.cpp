@@ -228,17 +228,17 @@ int run_history(const history_request& what) {
   const bool is_summary = !what.messages && !what.commands && !what.binlog;
   const auto found = read(what, is_summary ? message_taker() : take);
   if (binlog) binlog->finish();
-  if (!found) return logger("info").said(bad_material, found.error().text);
+  const logger log("info");
+  if (!found) return log.said(bad_material, found.error().text);
   if (is_summary) what.json ? print_json(what.file, *found) : print(what.file, *found);
   if (what.binlog && !binlog) binlog.emplace(std::cout);  // mariadb-binlog refuses an empty input
   if (!is_summary && found->transactions.unknown != 0)
-    logger("info")(
-        log_level::warning,
+    log(log_level::warning,
         fmt::format("the file does not say how {} of its transactions ended: they are marked{}",
                     found->transactions.unknown, what.binlog ? ", and end with ROLLBACK" : " with '?'"));
-  if (!is_summary && found->tail_from != 0) logger("info")(log_level::warning, tail_text(*found));
+  if (!is_summary && found->tail_from != 0) log(log_level::warning, tail_text(*found));
   if (!is_summary && !found->damage.empty())
-    logger("info")(log_level::warning, fmt::format("after position {}: {}", found->read_upto, found->damage));
+    log(log_level::warning, fmt::format("after position {}: {}", found->read_upto, found->damage));
   return found->damage.empty() || found->is_in_use ? done : bad_material;
 }
 

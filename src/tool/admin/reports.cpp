@@ -8,14 +8,6 @@
 #include "base/format.hpp"
 
 namespace hauberk::tool {
-namespace {
-
-std::string mebibytes(std::uint64_t bytes) {
-  const bool has_rest = (bytes & ((1U << 20U) - 1)) != 0;
-  return std::to_string((bytes >> 20U) + (has_rest ? 1 : 0)) + " MiB";
-}
-
-}  // namespace
 
 std::vector<member_trouble> troubles_of(const mesh::member_report& member, std::int64_t now) {
   using kind = member_trouble::kind;
@@ -23,26 +15,26 @@ std::vector<member_trouble> troubles_of(const mesh::member_report& member, std::
   if (member.not_after != 0 && member.not_after <= now)
     troubles.push_back({kind::certificate_ended, "its certificate has expired"});
   if (!member.state) return troubles;
-  if (member.state->is_silent) troubles.push_back({kind::silent, "does not answer"});
-  if (member.state->is_arbitrator && member.state->weight == 0 && member.state->weight_wanted > 0)
+  const mesh::member_state& state = *member.state;
+  if (state.is_silent) troubles.push_back({kind::silent, "does not answer"});
+  if (state.is_arbitrator && state.weight == 0 && state.weight_wanted > 0)
     troubles.push_back(
         {kind::arbitrator_without_vote, "has no vote until it has caught up (is its network too slow?)"});
-  else if (member.state->is_catching_up)
+  else if (state.is_catching_up)
     troubles.push_back({kind::catching_up, "is catching up"});
-  if (member.state->is_behind)
-    troubles.push_back({kind::application_behind,
-                        member.state->backlog_bytes == 0
-                            ? "its application is behind"
-                            : "its application is " + mebibytes(member.state->backlog_bytes) + " behind"});
-  if (member.state->is_silent) return troubles;  // the rest is what it said before
-  if (member.state->is_lagging)
+  if (state.is_behind)
+    troubles.push_back({kind::application_behind, state.backlog_bytes == 0
+                                                      ? "its application is behind"
+                                                      : fmt::format("its application is {} MiB behind",
+                                                                    ((state.backlog_bytes - 1) >> 20U) + 1)});
+  if (state.is_silent) return troubles;  // the rest is what it said before
+  if (state.is_lagging)
+    troubles.push_back({kind::lagging, state.lag_ms < 1000
+                                           ? "has lagged until a moment ago"
+                                           : fmt::format("lags by {} s", state.lag_ms / 1000)});
+  if (state.stall_ms != 0)
     troubles.push_back(
-        {kind::lagging, member.state->lag_ms < 1000
-                            ? "has lagged until a moment ago"
-                            : "lags by " + std::to_string(member.state->lag_ms / 1000) + " s"});
-  if (member.state->stall_ms != 0)
-    troubles.push_back({kind::stalled, "its commits have waited for " +
-                                           std::to_string(member.state->stall_ms / 1000) + " s"});
+        {kind::stalled, fmt::format("its commits have waited for {} s", state.stall_ms / 1000)});
   return troubles;
 }
 

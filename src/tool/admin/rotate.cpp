@@ -46,23 +46,6 @@ result<std::string> text_of(const rotate_request& what) {
   return text;
 }
 
-void print(const rotate_request& what, const std::string& address, errc reason, const std::string& text,
-           std::chrono::duration<double> took) {
-  if (what.json) {
-    const json line = {{"event", "rotate"},
-                       {"peer", address},
-                       {"dry_run", what.is_trial},
-                       {"ok", reason == errc::ok},
-                       {"reason", reason == errc::ok ? "ok" : make_error_code(reason).message()},
-                       {"text", text},
-                       {"seconds", took.count()}};
-    std::cout << json_line(line);
-  } else {
-    std::cout << (reason == errc::ok ? (what.is_trial ? "possible: " : "done: ") : "nothing has changed: ")
-              << link::printable(text) << '\n';
-  }
-}
-
 // ---- --leaves ----
 
 constexpr auto leaf_patience = 20s;  // a member may have to ask a program for the passphrase of its key
@@ -175,7 +158,18 @@ int run_rotate(const rotate_request& what) {
   }
   if (!said) return log.said(not_admitted, with->address + ": " + said.error().text);
   const errc reason = reason_of(said->last);
-  print(what, with->address, reason, said->last.text, std::chrono::steady_clock::now() - began);
+  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
+  if (what.json)
+    std::cout << json_line({{"event", "rotate"},
+                            {"peer", with->address},
+                            {"dry_run", what.is_trial},
+                            {"ok", reason == errc::ok},
+                            {"reason", reason == errc::ok ? "ok" : make_error_code(reason).message()},
+                            {"text", said->last.text},
+                            {"seconds", took.count()}});
+  else
+    std::cout << (reason == errc::ok ? (what.is_trial ? "possible: " : "done: ") : "nothing has changed: ")
+              << link::printable(said->last.text) << '\n';
   return exit_code_of(reason);
 }
 

@@ -81,15 +81,11 @@ result<answer> ask(const asking& with, const mesh::visitor_request& wish,
 result<answer> ask_over(caller line, const visitor& who, const mesh::visitor_request& wish,
                         std::chrono::milliseconds patience) {
   conversation open(std::move(line), who.security, who.mine);
-  auto hello = greet(who, open, wish.asks_links);
+  const auto hello = greet(who, open, wish.asks_links);
   if (!hello) return hello.error();
   if (auto done = open.say(wish); !done) return done.error();
   open.set_patience(patience);
-  answer made;
-  made.greeting = *hello;
-  made.shown = open.peer();
-  made.name = std::move(hello->name);
-  made.process = hello->process;
+  answer made{.name = hello->name, .process = hello->process, .greeting = *hello, .shown = open.peer()};
   for (;;) {
     auto said = open.next_message();
     if (!said && wish.asks_links) return said.error();

@@ -35,11 +35,11 @@ struct asking {
 [[nodiscard]] mesh::visitor_request links_wish(std::string_view report = {});
 
 struct answer {
-  mesh::visitor_answer last;
-  std::vector<mesh::member_report> members;   ///< where the link matrix was asked for
-  std::string name;                           ///< of the member that answers
-  uuid process{};                             ///< the same
-  std::optional<wire::node_report> report{};  ///< where it was asked for
+  mesh::visitor_answer last{};
+  std::vector<mesh::member_report> members{};  ///< where the link matrix was asked for
+  std::string name;                            ///< of the member that answers
+  uuid process{};                              ///< the same
+  std::optional<wire::node_report> report{};   ///< where it was asked for
   mesh::hello greeting{};
   std::optional<tls::certificate> shown{};  ///< nothing in a plaintext group
 };
