@@ -89,7 +89,16 @@ link::settings settings_of(const cipher& what, const materials& from, bool is_cl
   made.mine.name = is_client ? "client" : "server";
   made.mine.process.bytes.fill(is_client ? 1 : 2);
   made.mine.address = "127.0.0.1:1";
-  if (!what.list.empty()) made.security = from.ours(what, is_client);
+  if (!what.list.empty()) {
+    tls::settings how;
+    how.cert_file = from.files(is_client).cert;
+    how.key_file = from.files(is_client).key;
+    how.ca_file = from.ca_file();
+    how.ciphers = what.list;
+    auto loaded = tls::context::load(how, std::time(nullptr), {});
+    if (!loaded) throw std::runtime_error(loaded.error().text);
+    made.security = std::move(*loaded);
+  }
   made.mine.permits_plaintext = !made.security;
   made.mine.policy_text = made.security ? made.security->policy_text() : "socket.ssl=no\n";
   made.mine.policy_digest = tls::sha256_hex(made.mine.policy_text);
@@ -157,16 +166,16 @@ class link_channel final : public channel {
   void end() noexcept override { client_.end(); }
 
   std::size_t receive() override {
-    for (std::size_t bytes = 0;; bytes = 0) {
-      if (!server_.read()) return 0;
+    std::size_t bytes = 0;
+    while (bytes == 0 && server_.read()) {
       while (const auto next = server_->next_event()) {
         const auto* message = std::get_if<wire::message>(&*next);
         if (message == nullptr) continue;
         const auto& what = std::get<replica::envelope>(*message).what;
         for (const auto& payload : std::get<replica::data>(what).payloads) bytes += payload.size();
       }
-      if (bytes != 0) return bytes;
     }
+    return bytes;
   }
 
  private:
@@ -207,18 +216,6 @@ class link_greeter final : public greeter {
 
 materials::materials()
     : authority_(folder_), client_(authority_.issue("client")), server_(authority_.issue("server")) {}
-
-tls::context materials::ours(const cipher& what, bool is_client) const {
-  const tls::pair_files& own = files(is_client);
-  tls::settings how;
-  how.cert_file = own.cert;
-  how.key_file = own.key;
-  how.ca_file = authority_.cert();
-  how.ciphers = what.list;
-  auto made = tls::context::load(how, std::time(nullptr), {});
-  if (!made) throw std::runtime_error(made.error().text);
-  return std::move(made.value());
-}
 
 std::size_t frame_bytes(const shape& how) {
   std::size_t sum = 0;

@@ -58,7 +58,6 @@ class channel {
 class materials {
  public:
   materials();
-  [[nodiscard]] tls::context ours(const cipher& what, bool is_client) const;
   [[nodiscard]] const tls::pair_files& files(bool is_client) const { return is_client ? client_ : server_; }
   [[nodiscard]] std::string ca_file() const { return authority_.cert(); }
 
