@@ -51,8 +51,7 @@ result<config> read_options(const std::string& config_file, const std::vector<st
   if (use == purpose::arbitrate) all.insert(all.begin(), {"node.state_dir", arbitrator_folder});
   std::vector<std::string> texts = options;
   texts.push_back(last);
-  for (const std::string& one :
-       texts) {  // each by itself, so that a line number in an error is one of that text
+  for (const std::string& one : texts) {  // each by itself, so that an error has a line number of that text
     auto read = base::options::parse(one);
     if (!read) return read.error();
     std::ranges::move(*read, std::back_inserter(all));

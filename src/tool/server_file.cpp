@@ -46,10 +46,8 @@ bool is_void(const file_line& line) {
 
 bool holds_database(const std::string& folder) {
   std::error_code unknown;
-  return !folder.empty() &&
-         std::ranges::any_of(
-             std::initializer_list<const char*>{"grastate.dat", "ibdata1", "aria_log_control"},
-             [&](const char* name) { return fs::exists(fs::path(folder) / name, unknown); });
+  const auto has = [&](const char* name) { return fs::exists(fs::path(folder) / name, unknown); };
+  return !folder.empty() && (has("grastate.dat") || has("ibdata1") || has("aria_log_control"));
 }
 
 /// The "10.11" of this machine's server, or nothing. Debian gives ordinary users no /usr/sbin in their PATH.
