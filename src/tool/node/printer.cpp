@@ -26,9 +26,13 @@ std::optional<std::string> quoted(std::string_view text) {
 std::string harmless(std::string_view text) {
   if (std::none_of(text.begin(), text.end(), base::is_control)) return std::string(text);
   std::string shown;
-  for (const char c : text)
-    shown +=
-        base::is_control(c) ? fmt::format("\\x{:02x}", static_cast<unsigned char>(c)) : std::string(1, c);
+  for (const char c : text) {
+    if (base::is_control(c)) {
+      shown += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
+    } else {
+      shown += c;
+    }
+  }
   return shown;
 }
 
