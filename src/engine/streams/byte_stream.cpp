@@ -1,8 +1,10 @@
 #include "engine/streams/byte_stream.hpp"
 
 #include <algorithm>
+#include <ratio>
 #include <utility>
 
+#include "base/format.hpp"
 #include "engine/calls/waiting.hpp"
 
 namespace hauberk::engine {
@@ -118,9 +120,9 @@ result<void> byte_stream::wait_taken(milliseconds timeout) {
 result<void> byte_stream::take_or_end(milliseconds after) {
   const turn hold(*this);
   if (is_answered_) return {};
-  const std::string text =
-      where() + ": its application did not take it within " + std::to_string(after.count()) + " ms";
-  end(error(errc::timed_out, text), error(errc::timed_out, text));
+  const error late(errc::timed_out,
+                   fmt::format("{}: its application did not take it within {} ms", where(), after.count()));
+  end(late, late);
   return *end_;
 }
 
@@ -151,8 +153,7 @@ result<std::size_t> byte_stream::read(std::span<std::byte> into, milliseconds pa
   const bool in_time =
       wait_at_most(changed_, hold, patience, [&] { return !came_.empty() || has_end_ || end_; });
   if (!in_time)
-    return failed(error(errc::timed_out,
-                        where() + ": nothing came within " + std::to_string(patience.count()) + " ms"));
+    return failed({errc::timed_out, fmt::format("{}: nothing came within {} ms", where(), patience.count())});
   if (came_.empty()) return has_end_ ? result<std::size_t>(std::size_t{0}) : failed(*end_);
   if (!end_) has_failed_ = false;  // it was only late
   const std::size_t count = came_.pop(into);
@@ -170,9 +171,10 @@ result<std::size_t> byte_stream::wait_room(lock& hold, milliseconds patience) {
   if (is_finished_) return error(errc::refused, where() + " was finished here: nothing can follow");
   if (in_time) return static_cast<std::size_t>(std::min<std::uint64_t>(room_ - sent_, chunk_bytes));
   // What was sent of this write is on its way: whoever does not know how much must not go on.
-  const std::string text = where() + ": the reader took nothing for " + std::to_string(patience.count()) +
-                           " ms" + (broken_ ? ", and its connection is broken: " + broken_->why.text : "");
-  end(error(errc::timed_out, text), error(errc::timed_out, text));
+  const std::string cut_text = broken_ ? ", and its connection is broken: " + broken_->why.text : "";
+  const error late(errc::timed_out, fmt::format("{}: the reader took nothing for {} ms{}", where(),
+                                                patience.count(), cut_text));
+  end(late, late);
   return failed(*end_);
 }
 
@@ -181,10 +183,8 @@ std::size_t byte_stream::send_part(std::span<const std::byte> bytes, std::size_t
   std::size_t count = std::min(bytes.size(), room);
   if (bytes_per_second_ != 0) {
     count = std::min(count, static_cast<std::size_t>(std::max<std::uint64_t>(bytes_per_second_ / 10, 1)));
-    const auto span =
-        std::chrono::duration<double>(static_cast<double>(count) / static_cast<double>(bytes_per_second_));
     next_at_ = std::chrono::steady_clock::now() +
-               std::chrono::duration_cast<std::chrono::steady_clock::duration>(span);
+               std::chrono::nanoseconds(count * std::nano::den / bytes_per_second_);
   }
   sent_ += count;
   base::buffer part = base::buffer::copy(bytes.first(count));
@@ -358,8 +358,7 @@ void byte_stream::hear(const mesh::stream_data& what) {
   received_ += what.bytes.size();
   if (has_end_) return break_off("something came after the end");
   if (received_ > granted_)
-    return break_off(std::to_string(received_) + " bytes came, there was room for " +
-                     std::to_string(granted_));
+    return break_off(fmt::format("{} bytes came, there was room for {}", received_, granted_));
   came_.push(what.bytes.bytes());
   has_end_ = what.is_last;
   if (has_end_ && came_.empty()) tell_room();

@@ -193,16 +193,14 @@ void stream_links::dial(const stream_ptr& one, attempt next) {
 /// dialled here.
 void stream_links::begin(net::connection_id id, link::up& with, stream_ptr offered, bool goes_on) {
   const mesh::hello& peer = with.peer;
-  const auto refuse = [&](errc code, const std::string& text) {
-    strand_.transport->close(id, error(code, text));
-  };
+  const auto refuse = [&](const error& why) { strand_.transport->close(id, why); };
   if (const auto dialled = dials_.extract(id))
     strand_.mesh->note_reached(strand_.now, peer.process, dialled.mapped().addresses.front());
-  if (strand_.is_out) return refuse(errc::closed, "node " + settings_.name + " has left the group");
+  if (strand_.is_out) return refuse({errc::closed, "node " + settings_.name + " has left the group"});
   if (const auto view = strand_.replica->current_view(); view && view->find_ban(peer.name) != nullptr)
-    return refuse(errc::evicted, peer.name + " was evicted: a member has to allow that name before");
+    return refuse({errc::evicted, peer.name + " was evicted: a member has to allow that name before"});
   if (peer.asks_state && !peer.asks_past && offered) {
-    if (const auto can = can_give_state(); !can) return strand_.transport->close(id, can.error());
+    if (const auto can = can_give_state(); !can) return refuse(can.error());
     const replica::status now = strand_.replica->current();  // all up to there is staged, and nothing beyond
     offered->set_state({now.history, now.delivered}, wire::bytes_of(*strand_.replica->current_view()));
   }
