@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "base/format.hpp"
 #include "base/limits.hpp"
 #include "base/pages.hpp"
 #include "engine/calls/waiting.hpp"
@@ -147,17 +148,10 @@ result<std::uint64_t> submissions::queue(std::span<base::buffer> made, reservati
   if (closed_.load(std::memory_order_relaxed)) return left_group();
   if (has_too_many()) return error(errc::window_full, what_is_full() + ": wait_writable, then try again");
   const std::uint64_t first = messages_.load(std::memory_order_relaxed) + 1;
-  if (note) {  // nothing may fail behind it
-    const std::size_t size = waiting_.size() + made.size();
-    if (size > waiting_.capacity()) waiting_.reserve(std::max(size, 2 * waiting_.capacity()));
-    note(first);
-  }
-  if (made.size() == 1) {
-    waiting_.push_back(std::move(made.front()));
-  } else {
-    waiting_.insert(waiting_.end(), std::make_move_iterator(made.begin()),
-                    std::make_move_iterator(made.end()));
-  }
+  const std::size_t size = waiting_.size() + made.size();
+  if (size > waiting_.capacity()) waiting_.reserve(std::max(size, 2 * waiting_.capacity()));
+  if (note) note(first);  // nothing may fail behind it
+  for (base::buffer& one : made) waiting_.push_back(std::move(one));
   const std::uint64_t bytes = std::exchange(reserved.bytes, 0);
   messages_.store(first - 1 + made.size(), std::memory_order_relaxed);
   bytes_.store(bytes_.load(std::memory_order_relaxed) + bytes, std::memory_order_relaxed);
@@ -173,14 +167,12 @@ std::string submissions::what_is_full() const {
   if (throttled_.load(std::memory_order_relaxed))
     return "the history window (gcache.size) is nearly full of messages that not every member holds yet";
   if (has_too_many())
-    return std::to_string(base::limits::broadcasts_in(window_bytes_)) +
-           " broadcasts or more are in flight, all that evs.send_window=" + std::to_string(window_bytes_) +
-           " has room for";
+    return fmt::format("{} broadcasts or more are in flight, all that evs.send_window={} has room for",
+                       base::limits::broadcasts_in(window_bytes()), window_bytes());
   if (has_used_share() && share_.load() < window_bytes_.load())
     return std::to_string(in_flight_bytes()) + " bytes are in flight, and this node's share of what all " +
            "members may have in flight is " + std::to_string(share_.load()) + " (it grows with gcache.size)";
-  return std::to_string(in_flight_bytes()) +
-         " bytes are in flight of evs.send_window=" + std::to_string(window_bytes_);
+  return fmt::format("{} bytes are in flight of evs.send_window={}", in_flight_bytes(), window_bytes());
 }
 
 // A batch is taken whole while there is room for one, so `wait_writable` need not know its length.
@@ -253,7 +245,7 @@ result<void> submissions::wait_writable(std::uint64_t bytes, std::chrono::millis
   if (bytes > others_take_bytes_.load()) return too_large(bytes);
   if (bytes > bytes_max())
     return error(errc::payload_too_large,
-                 std::to_string(bytes) + " bytes never fit: at most " + std::to_string(bytes_max()) + " do");
+                 fmt::format("{} bytes never fit: at most {} do", bytes, bytes_max()));
   std::unique_lock hold(waiters_mutex_);
   waiters_.fetch_add(1);
   const bool done = wait_at_most(changed_, hold, timeout, [&] { return is_settled(bytes); });
@@ -262,8 +254,7 @@ result<void> submissions::wait_writable(std::uint64_t bytes, std::chrono::millis
   if (!is_primary()) return not_primary();
   if (done && interrupted_.load() && !fits(bytes)) return interrupted();
   if (!done)
-    return error(errc::timed_out,
-                 "no room within " + std::to_string(timeout.count()) + " ms: " + what_is_full());
+    return error(errc::timed_out, fmt::format("no room within {} ms: {}", timeout.count(), what_is_full()));
   return {};
 }
 
@@ -283,10 +274,10 @@ error submissions::too_large(std::uint64_t bytes) const {
   const std::uint64_t own = payload_bytes_max_.load();
   const auto other = tightest_.get();
   const bool is_others = other && other->bytes < own;
-  return {
-      errc::payload_too_large,
-      "a payload of " + std::to_string(bytes) + " bytes is above repl.max_ws_size=" +
-          (is_others ? std::to_string(other->bytes) + " of member " + other->member : std::to_string(own))};
+  const std::string limit =
+      is_others ? fmt::format("{} of member {}", other->bytes, other->member) : std::to_string(own);
+  return {errc::payload_too_large,
+          fmt::format("a payload of {} bytes is above repl.max_ws_size={}", bytes, limit)};
 }
 
 void submissions::interrupt() {
