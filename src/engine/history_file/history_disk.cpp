@@ -21,6 +21,7 @@
 #include <vector>
 
 #include "base/assert.hpp"
+#include "base/format.hpp"
 #include "engine/draw_uuid.hpp"
 #include "history/ring.hpp"
 #include "tls/files/folder.hpp"
@@ -38,11 +39,6 @@ constexpr std::array<std::size_t, 2> key_slots_at{512, 1024};
 constexpr unsigned exponent_least = 16, exponent_most = 40;
 constexpr std::uint64_t looks_after =
     4U << 20U;  ///< bytes that the file grows by between two looks at its volume
-
-error trouble_with(const std::string& path, const char* doing) {
-  return {errc::bad_file,
-          "cannot " + std::string(doing) + " the history file " + path + ": " + std::strerror(errno)};
-}
 
 bool is_of(std::string_view version, const std::string& page) {
   return page.starts_with(std::string(kind).append(version));
@@ -66,25 +62,23 @@ bool is_garbled_kind(std::string_view page) {
 }  // namespace
 
 result<std::unique_ptr<history_disk>> history_disk::open(const std::string& path, std::uint64_t bytes) {
-  net::parent_only mark;
-  const int file = mark.open(
+  std::unique_ptr<history_disk> made(new history_disk(path));
+  made->file_ = made->mark_.open(
       [&] { return ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK, 0600); });
-  if (file < 0) return trouble_with(path, "open");
-  std::unique_ptr<history_disk> made(new history_disk(file, path));
-  made->mark_ = std::move(mark);
-  if (::flock(file, LOCK_EX | LOCK_NB) != 0)
-    return error(errc::bad_file, errno == EWOULDBLOCK
-                                     ? "the history file " + path + " is that of another process"
-                                     : made->trouble("lock").text);
+  if (made->file_ < 0) return made->trouble("open");
+  if (::flock(made->file_, LOCK_EX | LOCK_NB) != 0)
+    return errno != EWOULDBLOCK
+               ? made->trouble("lock")
+               : error(errc::bad_file, "the history file " + path + " is that of another process");
   if (auto done = made->identify(); !done) return done.error();
   if (auto done = made->fit(bytes); !done) return done.error();
   return made;
 }
 
 result<std::unique_ptr<history_disk>> history_disk::open_to_read(const std::string& path) {
-  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-  if (file < 0) return trouble_with(path, "open");
-  std::unique_ptr<history_disk> made(new history_disk(file, path));
+  std::unique_ptr<history_disk> made(new history_disk(path));
+  const int file = made->file_ = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+  if (file < 0) return made->trouble("open");
   made->is_to_read_ = true;
   made->is_in_use_ = ::flock(file, LOCK_SH | LOCK_NB) != 0;
   struct stat about {};
@@ -120,7 +114,7 @@ bool history_disk::has_damaged_first_page(const std::string& path) {
 }
 
 history_disk::~history_disk() {
-  if (::getpid() != owner_) return;  // the fork has closed it
+  if (file_ < 0 || ::getpid() != owner_) return;  // a fork has closed it
   mark_.end();
   (void)::flock(file_, LOCK_UN);  // a child that is just being started has the file open, too
   ::close(file_);
@@ -225,11 +219,10 @@ result<void> history_disk::fit(std::uint64_t bytes) {
   if (::fstat(file_, &about) != 0) return trouble("look at");
   const auto size = static_cast<std::uint64_t>(about.st_size);
   if (segment_bytes_ == 0) bytes = std::min(bytes, std::max(*free, size));  // what it has stays
-  if (bytes < first_page_bytes + history::ring::bytes_min)
+  if (constexpr std::uint64_t least = first_page_bytes + history::ring::bytes_min; bytes < least)
     return error(errc::bad_file,
-                 "the volume of " + path_ + " has no room for a history file: it has to have " +
-                     std::to_string((first_page_bytes + history::ring::bytes_min + spared_bytes) >> 20U) +
-                     " MiB free");
+                 fmt::format("the volume of {} has no room for a history file: it has to have {} MiB free",
+                             path_, (least + spared_bytes) >> 20U));
   bytes_ = bytes - first_page_bytes;
   checked_ = size;
   return segment_bytes_ == 0 && size > bytes ? shorten(bytes_)
@@ -378,6 +371,9 @@ bool history_disk::put_back() {
   return is_back;
 }
 
-error history_disk::trouble(const char* doing) const { return trouble_with(path_, doing); }
+error history_disk::trouble(const char* doing) const {
+  return {errc::bad_file,
+          fmt::format("cannot {} the history file {}: {}", doing, path_, std::strerror(errno))};
+}
 
 }  // namespace hauberk::engine

@@ -70,7 +70,7 @@ class history_disk final : public history::disk {
   [[nodiscard]] history::cipher* encryption() override;
 
  private:
-  history_disk(int file, std::string path) : file_(file), path_(std::move(path)) {}
+  explicit history_disk(std::string path) : path_(std::move(path)) {}
   [[nodiscard]] result<void> identify();
   [[nodiscard]] result<void> read_version_2(const std::string& page);
   [[nodiscard]] result<void> write_synced(std::uint64_t at, std::span<const std::byte> bytes);
@@ -81,7 +81,7 @@ class history_disk final : public history::disk {
   /// Of the volume, for this file, if so much stays free.
   [[nodiscard]] result<std::uint64_t> room(std::uint64_t spared) const;
 
-  const int file_;
+  int file_ = -1;
   net::parent_only mark_;
   bool is_to_read_ = false, is_in_use_ = false, may_have_tail_ = false;
   const pid_t owner_ = ::getpid();
