@@ -101,12 +101,12 @@ result<state_file> state_file::open(const std::string& path, const base::logger&
   if (file < 0) return trouble(path, "open", hint_for(errno));
   if (::fstat(file, &about) != 0 || !S_ISREG(about.st_mode))
     return error(errc::bad_file, "the state file " + path + " is no regular file: move it away");
-  if (::flock(file, LOCK_EX | LOCK_NB) != 0)
+  if (::flock(file, LOCK_EX | LOCK_NB) != 0) {
+    if (errno != EWOULDBLOCK) return trouble(path, "lock", "use a local file system");
     return error(errc::bad_file,
-                 errno == EWOULDBLOCK
-                     ? "the state file " + path +
-                           " is locked by another process: two nodes must not share a node.state_dir"
-                     : trouble(path, "lock", "use a local file system").text);
+                 "the state file " + path +
+                     " is locked by another process: two nodes must not share a node.state_dir");
+  }
   if (auto loaded = made.load(is_new, log); !loaded) return loaded.error();
   return made;
 }
@@ -137,9 +137,7 @@ result<void> state_file::load(bool is_new, const base::logger& log) {
                                            ", which this version of Hauberk does not read",
                      log);
   }
-  // Written, not only sized: a sparse page would need the disk later, when it may be full.
-  if (is_cut && (!tls::write_all(file_, std::as_bytes(std::span(pages)), 0) || ::fsync(file_) != 0))
-    return trouble(path_, "write", "free some space on its disk");
+  if (auto done = is_cut ? write_whole(pages) : result<void>(); !done) return done;
   // The process that wrote it may have ended before its sync.
   if (::fdatasync(file_) != 0) return trouble(path_, "sync", "check its disk");
   // Each time: the start that made it may have ended before this.
@@ -154,8 +152,7 @@ result<saved_state> state_file::past_of(const std::string& name, const std::stri
                                         const base::logger& log) {
   saved_state past = found_.value_or(saved_state{});
   if (const replica::member* const owner = other_owner(past, name)) {
-    const std::string whose = owner->name;
-    if (auto done = set_aside("is that of the node " + whose + ", and this is " + name, log); !done)
+    if (auto done = set_aside("is that of the node " + owner->name + ", and this is " + name, log); !done)
       return done.error();
     past = {};
   } else if (!past.group.empty() && past.group != group) {
@@ -177,21 +174,21 @@ result<void> state_file::set_aside(const std::string& why, const base::logger& l
                                 (is_kept ? ", and kept as " + old : "") + as_if_new);
   found_.reset();
   newest_ = 0;
-  if (!is_kept) return clear();
-  const int file =
-      mark_.open([&] { return ::open(path_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600); });
-  if (file < 0) return trouble(path_, "make", hint_for(errno));
-  ::close(std::exchange(file_, file));
-  if (::flock(file, LOCK_EX | LOCK_NB) != 0) return trouble(path_, "lock", "start this node again");
-  return clear();
+  if (is_kept) {
+    const int file =
+        mark_.open([&] { return ::open(path_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0600); });
+    if (file < 0) return trouble(path_, "make", hint_for(errno));
+    ::close(std::exchange(file_, file));
+    if (::flock(file, LOCK_EX | LOCK_NB) != 0) return trouble(path_, "lock", "start this node again");
+  }
+  if (auto done = write_whole(std::vector<char>(2 * slot_bytes)); !done) return done;
+  (void)tls::sync_folder_of(path_);
+  return {};
 }
 
-result<void> state_file::clear() {
-  const std::string pages(2 * slot_bytes, '\0');
-  if (tls::write_all(file_, std::as_bytes(std::span(pages)), 0) && ::fsync(file_) == 0) {
-    (void)tls::sync_folder_of(path_);
-    return {};
-  }
+// Written, not only sized: a sparse page would need the disk later, when it may be full.
+result<void> state_file::write_whole(const std::vector<char>& pages) {
+  if (tls::write_all(file_, std::as_bytes(std::span(pages)), 0) && ::fsync(file_) == 0) return {};
   return trouble(path_, "write", "free some space on its disk");
 }
 
@@ -215,8 +212,7 @@ state_file::state_file(state_file&& other) noexcept
       newest_(other.newest_) {}
 
 state_file::~state_file() {
-  if (file_ < 0) return;
-  if (::getpid() != owner_) return;  // the fork has closed it
+  if (file_ < 0 || ::getpid() != owner_) return;  // a fork has closed it
   mark_.end();
   (void)::flock(file_, LOCK_UN);  // a child that is just being started has the file open, too
   ::close(file_);

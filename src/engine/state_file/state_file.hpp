@@ -78,7 +78,7 @@ class state_file {
   result<void> load(bool is_new, const base::logger& log);
   /// Keeps what is in the file beside it, as `path().old`, and begins an empty one; `why` is for people.
   result<void> set_aside(const std::string& why, const base::logger& log);
-  result<void> clear();
+  result<void> write_whole(const std::vector<char>& pages);
 
   int file_ = -1;
   net::parent_only mark_;
