@@ -4,6 +4,7 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
+#include <cstdint>
 #include <cstdlib>
 #include <string>
 
@@ -21,8 +22,6 @@ bool has_room(int file, std::uint64_t payload_bytes) {
          std::uint64_t{volume.f_bavail} * volume.f_frsize / multiple >= payload_bytes;
 }
 
-}  // namespace
-
 // A mapped file cannot be encrypted.
 void page_out(const settings& how, const base::buffer& stretches, std::uint64_t total) {
   const bool is_allowed = how.pages_payloads_out && !how.history_file.empty() && !how.encryption.is_on &&
@@ -37,6 +36,8 @@ void page_out(const settings& how, const base::buffer& stretches, std::uint64_t 
     base::pages::replace_by_file(stretches.bytes(), file);
   ::close(file);
 }
+
+}  // namespace
 
 base::pager pager_of(const settings& how) {
   return [&how](const base::buffer& stretches, std::uint64_t total) { page_out(how, stretches, total); };

@@ -2,17 +2,12 @@
 // such memory. Whatever goes wrong, the bytes merely stay where they are.
 #pragma once
 
-#include <cstdint>
-
 #include "base/pager.hpp"
 #include "engine/settings.hpp"
 
 namespace hauberk::engine {
 
-/// `stretches`: see `buffer::finished_stretches`, of a payload of `total` bytes. It waits for the disk, so it
-/// is not for the strand.
-void page_out(const settings& how, const base::buffer& stretches, std::uint64_t total);
-/// It refers to `how`.
+/// It refers to `how`. A call waits for the disk, so it is not for the strand.
 [[nodiscard]] base::pager pager_of(const settings& how);
 
 }  // namespace hauberk::engine
