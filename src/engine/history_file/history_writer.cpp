@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "base/format.hpp"
 #include "engine/delivery/page_out.hpp"
 #include "engine/history_file/history_opening.hpp"
 #include "engine/history_file/lost_entries.hpp"
@@ -38,6 +39,10 @@ std::uint64_t history_batch_bytes(const settings& node) {
   return std::min<std::uint64_t>(1U << 20U, node.replication.window_bytes / 8);
 }
 
+void history_writer::tell(base::level level, const std::string& words) const {
+  settings_.log(level, "the history file " + settings_.history_file + " " + words);
+}
+
 result<void> history_writer::open_ring() {
   keeper_.reset();
   ring_.reset();
@@ -52,16 +57,14 @@ result<void> history_writer::open_ring() {
   disk_->page_out = pager_of(settings_);
   ring_.emplace(*disk_, disk_->bytes());
   disk_->on_put_back = [this] {
-    settings_.log(base::level::warning, "the history file " + settings_.history_file +
-                                            " was deleted while it was in use. This node has made it again");
+    tell(base::level::warning, "was deleted while it was in use. This node has made it again");
   };
   keeper_.emplace(*ring_, history_batch_bytes(settings_));
   if (ring_->is_end_damaged())
-    settings_.log(
-        base::level::warning,
-        "the history file " + settings_.history_file + " has lost entries that were synced" +
-            (ring_->lost_upto() == 0 ? "" : ", " + range_text(ring_->last() + 1, ring_->lost_upto())) +
-            ": check its disk. It gets them again from the other nodes");
+    tell(base::level::warning,
+         "has lost entries that were synced" +
+             (ring_->lost_upto() == 0 ? "" : ", " + range_text(ring_->last() + 1, ring_->lost_upto())) +
+             ": check its disk. It gets them again from the other nodes");
   if (const auto& has = settings_.recovered; has && has->history == ring_->history())
     ring_->note_delivered(has->position);
   return keeper_->sync(0);  // what a killed process has written may not be on the disk yet
@@ -89,10 +92,9 @@ bool history_writer::open(std::optional<position_t> end, const replica::view_ptr
   }
   check_after_state();
   last_ = readable_upto();
-  settings_.log(ring_->first() == 0 ? base::level::debug : base::level::info,
-                "the history file " + settings_.history_file + " has " +
-                    range_text(ring_->first(), ring_->last()) + ", and room for " +
-                    std::to_string(disk_->bytes() >> 20U) + " MiB");
+  tell(ring_->first() == 0 ? base::level::debug : base::level::info,
+       fmt::format("has {}, and room for {} MiB", range_text(ring_->first(), ring_->last()),
+                   disk_->bytes() >> 20U));
   return true;
 }
 
@@ -105,14 +107,12 @@ void history_writer::check_after_state() {
   ring_->pass_over_damage(from);
   note_damage();
   if (ring_->first() != first)
-    settings_.log(base::level::warning, "the history file " + settings_.history_file +
-                                            " is damaged before position " + std::to_string(ring_->first()) +
-                                            ": check its disk. This node needs that part from another one");
+    tell(base::level::warning, "is damaged before position " + std::to_string(ring_->first()) +
+                                   ": check its disk. This node needs that part from another one");
 }
 
 void history_writer::give_up_damaged() {
-  settings_.log(base::level::warning, "the history file " + settings_.history_file +
-                                          " is damaged: check its disk. It goes on without that part");
+  tell(base::level::warning, "is damaged: check its disk. It goes on without that part");
   if (const auto done = ring_->give_up_damaged(); !done) fail(done.error());
 }
 
@@ -127,8 +127,7 @@ bool history_writer::reopen() {
   told_failure_.clear();
   first_ = ring_->first();
   last_ = readable_upto();
-  settings_.log(base::level::info, "the history file " + settings_.history_file + " is in use again, with " +
-                                       range_text(ring_->first(), ring_->last()));
+  tell(base::level::info, "is in use again, with " + range_text(ring_->first(), ring_->last()));
   return true;
 }
 
@@ -142,10 +141,9 @@ void history_writer::forget(position_t shared, const std::string& why) {
   hide();
   to_forget_ = {shared, why};
   if (!ring_) return;
-  const bool saves = keeper_->has_id() || keeps_data(settings_);
-  if (auto done = saves ? save_lost(*ring_, shared, ring_->last(), why, settings_, keys_) : result<void>();
-      !done)
-    return fail(done.error());
+  if (keeper_->has_id() || keeps_data(settings_))
+    if (auto done = save_lost(*ring_, shared, ring_->last(), why, settings_, keys_); !done)
+      return fail(done.error());
   if (const auto done = keeper_->forget(); !done) return fail(done.error());
   to_forget_.reset();
 }
@@ -153,11 +151,9 @@ void history_writer::forget(position_t shared, const std::string& why) {
 void history_writer::save_left_out(position_t first, position_t last) {
   if (!ring_) return;
   const position_t applied = std::max<position_t>(first, 1) - 1;
-  if (const auto done = save_lost(
-          *ring_, applied, std::min(last, ring_->last()),
-          "this node's history file has entries that the group has decided to skip:", settings_, keys_);
-      !done)
-    fail(done.error());
+  const std::string why = "this node's history file has entries that the group has decided to skip:";
+  const auto done = save_lost(*ring_, applied, std::min(last, ring_->last()), why, settings_, keys_);
+  if (!done) fail(done.error());
 }
 
 void history_writer::sync_the_proof(position_t delivered) {

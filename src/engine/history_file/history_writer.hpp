@@ -117,6 +117,8 @@ class history_writer {
   [[nodiscard]] result<void> save_behind(position_t shared);
   void check_after_state();
   void give_up_damaged();
+  /// Logs a line that begins with the name of the file.
+  void tell(base::level level, const std::string& words) const;
   void tell_gap(position_t next);
   void fail(const error& why);
 
