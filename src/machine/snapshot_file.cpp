@@ -240,18 +240,17 @@ snapshot_file::~snapshot_file() {
   if (file_ >= 0) ::close(file_);
 }
 
-void snapshot_file::write(const recovered_position& at, std::string_view sessions,
-                          const std::function<void(std::ostream&)>& write_state, std::string_view annex) {
-  HAUBERK_ASSERT(!annex.empty(), "only format 1 has no annex");
+void snapshot_file::write(const head& front, const std::function<void(std::ostream&)>& write_state) {
+  HAUBERK_ASSERT(!front.annex.empty(), "only format 1 has no annex");
   std::string first(file_mark);
   append_number(first, format_with_annex);
-  append_position(first, at);
-  append_number(first, stored_bytes_of(annex) + sessions.size());
-  append_text(first, annex);
+  append_position(first, front.at);
+  append_number(first, stored_bytes_of(front.annex) + front.sessions.size());
+  append_text(first, front.annex);
   appending_buffer buffer(*this);
   std::ostream to(&buffer);
   prepare_stream(to);
-  to << first << sessions;
+  to << first << front.sessions;
   write_state(to);
   if (to.bad()) throw std::runtime_error("its stream has failed");
   buffer.finish();  // `<< rdbuf()` turns a failure of the disk into failbit, so that is looked at first

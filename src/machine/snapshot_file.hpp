@@ -33,9 +33,13 @@ class snapshot_file {
   /// Removes a draft.
   ~snapshot_file();
 
+  struct head {
+    recovered_position at;
+    std::string sessions;
+    std::string annex{};  ///< only format 2 has one
+  };
   /// Fills an empty draft. Throws if `write_state` leaves its stream in any state but good.
-  void write(const recovered_position& at, std::string_view sessions,
-             const std::function<void(std::ostream&)>& write_state, std::string_view annex);
+  void write(const head& front, const std::function<void(std::ostream&)>& write_state);
   /// Or piece by piece, with the bytes of another snapshot.
   void append(std::span<const char> bytes);
   /// After a crash at any moment, the old snapshot or this one is there.
@@ -51,11 +55,6 @@ class snapshot_file {
   /// Reads all of it, and compares the checksum.
   [[nodiscard]] bool is_sound() const;
 
-  struct head {
-    recovered_position at;
-    std::string sessions;
-    std::string annex{};  ///< only format 2 has one
-  };
   /// Of a sound one. Throws for a later format.
   [[nodiscard]] head read_head() const;
   void read_state(const head& behind, const std::function<void(std::istream&)>& take) const;

@@ -41,7 +41,7 @@ bool is_missing(const std::string& path) {
 }
 
 std::string text_of(const recovered_position& at) {
-  return to_string(at.history) + ":" + std::to_string(at.position);
+  return fmt::format("{}:{}", to_string(at.history), at.position);
 }
 
 /// Of the exception that is being handled: a call of the system has failed, as on a full disk.
@@ -120,22 +120,18 @@ result<void> snapshots::load_from_program() {
   return has_saved_ ? result<void>() : load_mark();
 }
 
-// Positions of different histories do not tell which is newer.
-std::optional<error> snapshots::refusal_to_replace_state(const recovered_position& by) const {
-  const bool is_newer = by.history == books_.at.history && by.position >= books_.at.position;
-  if (!has_saved_ || is_newer) return std::nullopt;
-  return error(errc::bad_file, "the snapshot " + path_ + " is at " + text_of(by) +
-                                   ", and would replace the program's state on disk, which is at " +
-                                   text_of(books_.at) + ". Move away the one that you do not want");
-}
-
 result<void> snapshots::load_file(const std::string& path) {
   std::optional<snapshot_file> file;
   std::optional<snapshot_file::head> head;
   try {
     if (verify(file.emplace(path, snapshot_file::use::read, keys_))) {
       head = file->read_head();
-      if (auto why = refusal_to_replace_state(head->at)) return std::move(*why);
+      // Positions of different histories do not tell which is newer.
+      const bool is_newer = head->at.history == books_.at.history && head->at.position >= books_.at.position;
+      if (has_saved_ && !is_newer)
+        return error(errc::bad_file, "the snapshot " + path_ + " is at " + text_of(head->at) +
+                                         ", and would replace the program's state on disk, which is at " +
+                                         text_of(books_.at) + ". Move away the one that you do not want");
       const auto changed = std::chrono::file_clock::to_sys(std::filesystem::last_write_time(path));
       note_written(file->size(), std::chrono::floor<std::chrono::seconds>(changed));
       if (disk_ != nullptr) rename_file(path, unfinished_beside(path_));
@@ -179,9 +175,8 @@ result<void> snapshots::load_mark() {
   } catch (const std::runtime_error& why) {
     return error(errc::bad_file, why.what());
   }
-  if (noted.size() != fingerprint_bytes) {
-    if (auto done = note_never_saved(); !done) return done.error();
-  } else if (fingerprint().starts_with(noted.substr(0, fingerprint_bytes - 1))) {  // it may work by now
+  if (noted.size() != fingerprint_bytes) return note_never_saved();
+  if (fingerprint().starts_with(noted.substr(0, fingerprint_bytes - 1))) {  // it may work by now
     first_state_ = noted;
   } else {
     around_.log(
@@ -441,7 +436,7 @@ snapshots::written_file snapshots::write(const snapshot_file::head& head, const 
   try {
     const auto purpose = is_own || !backup.empty() ? snapshot_file::use::draft : snapshot_file::use::scratch;
     const auto file = std::make_shared<snapshot_file>(backup.empty() ? path_ : backup, purpose, keys_);
-    file->write(head.at, head.sessions, write_state, head.annex);
+    file->write(head, write_state);
     file->replace();
     if (is_own) note_saved(head.at.position, file->size());
     note_written(file->size(), std::chrono::system_clock::now());

@@ -95,7 +95,6 @@ class snapshots {
   bool verify(const snapshot_file& file);
   /// For one that `begin_sync` has begun. Throws if that has failed.
   void await_sync();
-  [[nodiscard]] std::optional<error> refusal_to_replace_state(const recovered_position& by) const;
   result<void> load_mark();
   result<std::optional<recovered_position>> compare_first_states(stream& donor) const;
   [[nodiscard]] std::string fingerprint() const;

@@ -150,8 +150,7 @@ TEST_F(HistoryLog, PositionLeavesOutAFileThatBeginsBehindTheSnapshot) {
   const auto with_snapshot_at = [&](position_t at) {
     const uuid history = parse_uuid(ask()["history"].get<std::string>()).value();
     machine::snapshot_file made(dir_ / "n1/hauberk.snapshot", machine::snapshot_file::use::draft);
-    made.write(
-        {history, at}, "", [](std::ostream& to) { to << "state"; }, "annex");
+    made.write({{history, at}, "", "annex"}, [](std::ostream& to) { to << "state"; });
     made.replace();
     return ask();
   };

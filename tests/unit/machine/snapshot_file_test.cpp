@@ -64,8 +64,7 @@ TEST_F(snapshot_files, format_1_opens_and_is_written_again_as_it_was) {
 
   put("older");
   snapshot_file draft(path, snapshot_file::use::draft);
-  draft.write(
-      head.at, known.encode(), [&](std::ostream& to) { to << state; }, "annex, ");
+  draft.write({head.at, known.encode(), "annex, "}, [&](std::ostream& to) { to << state; });
   EXPECT_EQ(content(), "older");
   draft.replace();
   EXPECT_EQ(state_with({}), "annex, the state");
@@ -106,8 +105,7 @@ TEST_F(snapshot_files, an_encrypted_one_may_end_anywhere_in_a_block) {
   constexpr std::size_t fills_two_blocks = 2 * snapshot_cipher::clear_bytes - 97;
   for (const std::size_t size : {fills_two_blocks - 1, fills_two_blocks, fills_two_blocks + 1}) {
     snapshot_file draft(path, snapshot_file::use::draft, keys());
-    draft.write(
-        {}, {}, [&](std::ostream& to) { to << std::string(size, 'x'); }, "a");
+    draft.write({{}, {}, "a"}, [&](std::ostream& to) { to << std::string(size, 'x'); });
     EXPECT_EQ(draft.size() % snapshot_cipher::clear_bytes == 0, size == fills_two_blocks);
     EXPECT_TRUE(draft.is_sound());
     draft.replace();
@@ -125,14 +123,15 @@ TEST_F(snapshot_files, a_failed_write_counts_although_the_program_hides_it) {
     }
     to.clear();
   };
-  EXPECT_THROW(snapshot_file(path, snapshot_file::use::draft).write({}, {}, hides, "a"), std::runtime_error);
+  EXPECT_THROW(snapshot_file(path, snapshot_file::use::draft).write({{}, {}, "a"}, hides),
+               std::runtime_error);
   EXPECT_EQ(content(), stored);
   EXPECT_FALSE(std::filesystem::exists(path + ".new"));
 }
 
 TEST_F(snapshot_files, a_stream_that_has_dropped_something_is_an_error_that_names_the_cause) {
   const auto write = [&](const std::function<void(std::ostream&)>& state) {
-    return [&, state] { snapshot_file(path, snapshot_file::use::draft).write({}, {}, state, "a"); };
+    return [&, state] { snapshot_file(path, snapshot_file::use::draft).write({{}, {}, "a"}, state); };
   };
   const auto says = [](const char* part) {
     return testing::ThrowsMessage<std::runtime_error>(testing::HasSubstr(part));
@@ -149,8 +148,7 @@ TEST_F(snapshot_files, a_stream_that_has_dropped_something_is_an_error_that_name
 
 TEST_F(snapshot_files, an_empty_state_can_be_read_into_a_buffer) {
   snapshot_file file(path, snapshot_file::use::draft);
-  file.write(
-      {}, {}, [](std::ostream&) {}, "a");
+  file.write({{}, {}, "a"}, [](std::ostream&) {});
   std::stringbuf all;
   EXPECT_NO_THROW(file.read_state(file.read_head(), [&](std::istream& from) { from >> &all; }));
 }
