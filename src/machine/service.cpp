@@ -34,6 +34,8 @@ runner::clock::time_point alarm_in(std::chrono::milliseconds timeout) {
   return timeout >= a_century ? machine::alarm_thread::never : deadline_in(timeout);
 }
 
+result<void> in_no_group() { return error(errc::not_primary, "this member is in no group now"); }
+
 /// Rises in a forked child.
 unsigned process_generation() {
   static std::atomic<unsigned> forks{0};
@@ -110,10 +112,10 @@ class service::impl : public runner {
     return {};
   }
 
-  /// For a call of the group that blocks.
+  /// `guard` for a call of the group that blocks.
   template <typename Call>
-  result<void> ask_group(Call call) {
-    return with_group(result<void>(error(errc::not_primary, "this member is in no group now")), call);
+  static result<void> ask_group(const std::shared_ptr<impl>& one, Call call) {
+    return guard(one, true, [&](impl& in) { return in.with_group(in_no_group(), call); });
   }
 
   result<void> wait() {
@@ -318,7 +320,7 @@ result<void> service::set_options(std::string_view options, milliseconds timeout
   return impl::guard(impl_, true, [&](impl& in) {
     const auto deadline = deadline_in(timeout);
     std::string in_force;
-    auto done = in.ask_group([&](group& now) {
+    auto done = in.with_group(in_no_group(), [&](group& now) {
       auto set = now.set_options(options, timeout);
       in_force = now.options();
       return set;
@@ -329,21 +331,15 @@ result<void> service::set_options(std::string_view options, milliseconds timeout
 }
 
 result<void> service::evict(std::string_view name, std::string_view why, milliseconds timeout) {
-  return impl::guard(impl_, true, [&](impl& in) {
-    return in.ask_group([&](group& now) { return now.evict(name, why, timeout); });
-  });
+  return impl::ask_group(impl_, [&](group& now) { return now.evict(name, why, timeout); });
 }
 
 result<void> service::allow(std::string_view name, milliseconds timeout) {
-  return impl::guard(impl_, true, [&](impl& in) {
-    return in.ask_group([&](group& now) { return now.allow(name, timeout); });
-  });
+  return impl::ask_group(impl_, [&](group& now) { return now.allow(name, timeout); });
 }
 
 result<void> service::transfer_leadership(std::string_view name, milliseconds timeout) {
-  return impl::guard(impl_, true, [&](impl& in) {
-    return in.ask_group([&](group& now) { return now.transfer_leadership(name, timeout); });
-  });
+  return impl::ask_group(impl_, [&](group& now) { return now.transfer_leadership(name, timeout); });
 }
 
 result<void> service::report_problem(std::string_view text) {
