@@ -167,9 +167,11 @@ void delivery_spool::note_full(const std::string& why) {
   writes_again_at_ = strand_.now + writes_again_after;
   if (full_told_at_ != base::never && strand_.now < full_told_at_ + tells_full_again_after) return;
   full_told_at_ = strand_.now;
-  settings_.log(base::level::warning, why +
-                                          ". Until this node has caught up, the others wait for it, or they "
-                                          "go on and it may need a copy of the state");
+  settings_.log(
+      base::level::warning,
+      why +
+          ". Until this node has caught up, the others wait for it, or they go on and it may need a "
+          "copy of the state");
 }
 
 void delivery_spool::read() {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <deque>
 #include <vector>
 
 #include "base/pages.hpp"
@@ -33,11 +34,11 @@ std::span<const std::byte> bytes_of(const Plain& value) {
 }  // namespace
 
 result<void> spooled_batches::push(const batch& events) {
-  std::vector<std::byte> copied;
+  std::vector<std::span<const std::byte>> pieces;
+  std::deque<std::vector<std::byte>> copied(1);  // what lies between the large payloads
   const auto copy = [&](std::span<const std::byte> bytes) {
-    copied.insert(copied.end(), bytes.begin(), bytes.end());
+    copied.back().insert(copied.back().end(), bytes.begin(), bytes.end());
   };
-  std::vector<std::pair<std::size_t, std::span<const std::byte>>> large;  // with their places in `copied`
   const std::string* sender = nullptr;
   for (const item& one : events.items) {
     const auto* message = std::get_if<message_item>(&one);
@@ -49,20 +50,16 @@ result<void> spooled_batches::push(const batch& events) {
     copy(bytes_of(entry{message->position, message->ticket, is_same ? entry::same_sender : sender->size(),
                         message->payload.size()}));
     if (!is_same) copy(std::as_bytes(std::span(*sender)));
-    if (message->payload.size() <= copied_bytes_max)
+    if (message->payload.size() <= copied_bytes_max) {
       copy(message->payload.bytes());
-    else
-      large.emplace_back(copied.size(), message->payload.bytes());
+    } else {
+      pieces.emplace_back(copied.back());
+      pieces.push_back(message->payload.bytes());
+      copied.emplace_back();
+    }
   }
+  pieces.emplace_back(copied.back());
 
-  std::vector<std::span<const std::byte>> pieces;
-  std::size_t added = 0;
-  for (const auto& [place, payload] : large) {
-    pieces.emplace_back(std::span(copied).subspan(added, place - added));
-    pieces.push_back(payload);
-    added = place;
-  }
-  pieces.emplace_back(std::span(copied).subspan(added));
   const auto sealed = encrypts_ ? seal(pieces) : std::vector<std::byte>();
   if (!sealed) return sealed.error();
   if (encrypts_) pieces = {*sealed};
