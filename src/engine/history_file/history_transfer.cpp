@@ -1,6 +1,7 @@
 #include "engine/history_file/history_transfer.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/format.hpp"
@@ -296,11 +297,8 @@ void history_transfer::end() {
 
 /// After a crash of all they come back one after the other, and the first is primary a while later.
 bool history_transfer::waits_for_others() {
-  std::vector<std::string> missing;
-  const std::vector<std::string> here = strand_.mesh->names();
-  for (const std::string& name : startup::former_peers(kept_.saved().known, settings_.name)) {
-    if (std::ranges::find(here, name) == here.end()) missing.push_back(name);
-  }
+  std::set<std::string> missing = startup::former_peers(kept_.saved().known, settings_.name);
+  for (const std::string& here : strand_.mesh->names()) missing.erase(here);
   if (strand_.now >= gives_up_at_ || !copied_from_.empty() || (missing.empty() && !may_change_)) return false;
   if (gives_up_at_ - strand_.now + asks_again > patience_for_others())
     settings_.log(
