@@ -11,7 +11,6 @@
 #include <cstring>
 #include <utility>
 
-#include "base/format.hpp"
 #include "engine/history_file/history_disk.hpp"
 #include "tls/files/whole_io.hpp"
 
@@ -69,11 +68,10 @@ result<void> spool_file::check_room(std::uint64_t used, std::uint64_t more) cons
       history_disk::spared_bytes + space_.history_bytes - std::min(space_.history_bytes, written);
   const std::uint64_t free = static_cast<std::uint64_t>(volume.f_bavail) * volume.f_frsize;
   if (free < more + std::max(reserved, used + more))
-    return error(
-        errc::bad_file,
-        fmt::format(
-            "the volume of {} has {} MiB free, and can spare no more than the {} MiB that the spool has",
-            space_.history_file, free >> 20U, used >> 20U));
+    return error(errc::bad_file, "the volume of " + space_.history_file + " has " +
+                                     std::to_string(free >> 20U) +
+                                     " MiB free, and can spare no more than the " +
+                                     std::to_string(used >> 20U) + " MiB that the spool has");
   return {};
 }
 
