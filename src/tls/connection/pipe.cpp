@@ -24,12 +24,6 @@ constexpr unsigned idle_records_max = 32;
 
 constexpr std::uint64_t records_of(std::size_t bytes) { return (bytes + record_bytes - 1) / record_bytes; }
 
-check failed_in(const failure& what, const findings& found) {
-  if (what.told_by_peer) return check::by_peer;
-  if (what.why.code != errc::bad_certificate) return check::parameters;
-  return found.words.empty() ? check::no_certificate : check_of(found.code);
-}
-
 /// OpenSSL takes any entry in the thread's error queue for a failure of its next call. Looking costs less
 /// than clearing.
 void clear_errors() {
@@ -71,19 +65,13 @@ struct pipe::machine {
   result<std::size_t> read_plain(std::span<std::byte> into);
   result<std::size_t> read_tls(std::span<std::byte> into);
   void check_failed_read();
-  error fail(error why) {
+  error fail(check which, error why) {
+    failed_check = which;
     failed = why;
     return why;
   }
-  error fail(failure what) {
-    told_by_peer = what.told_by_peer;
-    failed_check = failed_in(what, found);
-    return fail(std::move(what.why));
-  }
-  error fail(check which, error why) {
-    failed_check = which;
-    return fail(std::move(why));
-  }
+  error fail(error why) { return fail(check::other, std::move(why)); }
+  error fail(failure what) { return fail(what.failed, std::move(what.why)); }
   [[nodiscard]] std::string during() const {
     return as == role::client ? "TLS handshake as dialling side" : "TLS handshake as listening side";
   }
@@ -101,7 +89,6 @@ struct pipe::machine {
   bool ended = false;
   std::size_t taken = 0;  ///< input before the handshake was done
   std::optional<error> failed;
-  bool told_by_peer = false;
   check failed_check = check::other;
   std::optional<certificate> peer;
   std::uint64_t records_sent = 0, bytes_sent = 0;  ///< with the keys in use
@@ -173,7 +160,7 @@ std::size_t pipe::output_size() const { return machine_->bytes.out.size(); }
 void pipe::output_consumed(std::size_t bytes) { machine_->bytes.out.consume(bytes); }
 
 bool pipe::is_ready() const { return machine_->ready; }
-bool pipe::told_by_peer() const { return machine_->told_by_peer; }
+bool pipe::told_by_peer() const { return machine_->failed_check == check::by_peer; }
 check pipe::failed_check() const { return machine_->failed_check; }
 bool pipe::is_encrypted() const { return machine_->ours.has_value(); }
 std::optional<certificate> pipe::peer() const { return machine_->peer; }
@@ -424,7 +411,6 @@ void pipe::machine::check_failed_read() {
     fail(error(errc::closed, "the peer closed the TLS connection"));
   } else if (why != SSL_ERROR_WANT_READ && why != SSL_ERROR_WANT_WRITE) {
     fail(receiving_failure(found));
-    if (!told_by_peer) failed_check = check::frames;
   }
 }
 

@@ -158,13 +158,16 @@ failure openssl_failure(const std::string& during, const findings& found) {
   const auto [reason, said] = take_tls_error();
   // Judging ends a handshake at once, so no other error can be the cause.
   if (!found.words.empty())
-    return {{errc::bad_certificate, during + ": we refused the peer's certificate: " + found.words}};
+    return {{errc::bad_certificate, during + ": we refused the peer's certificate: " + found.words},
+            check_of(found.code)};
   if (reason >= SSL_AD_REASON_OFFSET)
-    return {{errc::refused, during + ": " + alert_words(reason - SSL_AD_REASON_OFFSET, *found.ours)}, true};
+    return {{errc::refused, during + ": " + alert_words(reason - SSL_AD_REASON_OFFSET, *found.ours)},
+            check::by_peer};
   std::string words = reason_words(reason);
   if (words.empty()) words = "the peer's bytes were refused: OpenSSL says \"" + said + "\"";
-  const bool nobody = reason == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE;
-  return {{nobody ? errc::bad_certificate : errc::refused, during + ": " + words}};
+  if (reason == SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE)
+    return {{errc::bad_certificate, during + ": " + words}, check::no_certificate};
+  return {{errc::refused, during + ": " + words}, check::parameters};
 }
 
 failure receiving_failure(const findings& found) {
@@ -172,7 +175,7 @@ failure receiving_failure(const findings& found) {
   const bool is_alert = reason >= SSL_AD_REASON_OFFSET;
   const std::string words =
       is_alert ? alert_words(reason - SSL_AD_REASON_OFFSET, *found.ours) : record_words(reason, said);
-  return {{errc::refused, "TLS receiving: " + words}, is_alert};
+  return {{errc::refused, "TLS receiving: " + words}, is_alert ? check::by_peer : check::frames};
 }
 
 }  // namespace hauberk::tls

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "hauberk/result.hpp"
+#include "tls/check.hpp"
 #include "tls/context.hpp"
 
 namespace hauberk::tls {
@@ -29,7 +30,7 @@ struct first_bytes {
 
 struct failure {
   error why;
-  bool told_by_peer = false;  ///< an alert that came in
+  check failed = check::other;  ///< `by_peer` for an alert that came in
 };
 
 struct findings;
