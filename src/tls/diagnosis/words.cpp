@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <string_view>
 #include <utility>
 
@@ -40,20 +39,15 @@ unsigned char at(std::span<const std::byte> bytes, std::size_t i) {
   return static_cast<unsigned char>(bytes[i]);
 }
 
-/// Another protocol's greeting; `undecided` while it may still become one, nothing when it cannot.
-std::optional<first_bytes> recognise_text(std::span<const std::byte> bytes) {
+/// Another protocol's greeting; `undecided` while it may still become one, `otherwise` when it cannot.
+first_bytes recognise_text(std::span<const std::byte> bytes, const first_bytes& otherwise) {
   const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
   bool possible = false;
   for (const auto& [starts, means] : tokens) {
     if (text.starts_with(starts)) return first_bytes{guess::foreign, std::string(means)};
     possible = possible || starts.starts_with(text);
   }
-  if (possible) return first_bytes{};
-  return std::nullopt;
-}
-
-std::string hex_of(std::span<const std::byte> bytes) {
-  return base::hex(bytes.first(std::min(bytes.size(), shown_bytes_max)), " ");
+  return possible ? first_bytes{} : otherwise;
 }
 
 /// Why OpenSSL has refused a record; `said` is its own text for `reason`.
@@ -135,11 +129,10 @@ first_bytes recognise_tls(std::span<const std::byte> bytes) {
   if (first == record_handshake || first == record_alert) {
     if (bytes.size() < 2) return {};
     if (at(bytes, 1) == record_version_major) return {guess::expected, {}};
-    return {guess::foreign, hex_of(bytes)};
   }
   if (first == hauberk_frame) return {guess::foreign, "a plaintext Hauberk node"};
-  if (auto text = recognise_text(bytes)) return *text;
-  return {guess::foreign, hex_of(bytes)};
+  const auto shown = bytes.first(std::min(bytes.size(), shown_bytes_max));
+  return recognise_text(bytes, {guess::foreign, base::hex(shown, " ")});
 }
 
 first_bytes recognise_plain(std::span<const std::byte> bytes) {
@@ -150,8 +143,7 @@ first_bytes recognise_plain(std::span<const std::byte> bytes) {
     if (at(bytes, 1) != record_version_major) return {guess::expected, {}};
     return {guess::foreign, first == record_handshake ? "TLS" : "a TLS alert"};
   }
-  if (auto text = recognise_text(bytes)) return *text;
-  return {guess::expected, {}};
+  return recognise_text(bytes, {guess::expected, {}});
 }
 
 failure openssl_failure(const std::string& during, const findings& found) {
