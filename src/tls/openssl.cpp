@@ -81,6 +81,12 @@ std::int64_t clock_seconds() {
   return now == nullptr ? 0 : seconds_of(now.get());
 }
 
+std::int64_t judged_at(X509_STORE_CTX* about) {
+  X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(about);
+  const bool has_time = (X509_VERIFY_PARAM_get_flags(rules) & X509_V_FLAG_USE_CHECK_TIME) != 0;
+  return has_time ? std::int64_t{X509_VERIFY_PARAM_get_time(rules)} : clock_seconds();
+}
+
 std::string hex(const unsigned char* bytes, std::size_t count) {
   return base::hex(std::as_bytes(std::span(bytes, count)));
 }

@@ -53,6 +53,8 @@ using ssl_ptr = std::unique_ptr<SSL, freer<SSL_free>>;
 [[nodiscard]] std::int64_t seconds_of(const ASN1_TIME* time);
 /// Now, by the clock that OpenSSL judges certificates by: seconds since 1970 (UTC).
 [[nodiscard]] std::int64_t clock_seconds();
+/// The moment that this verification judges dates by: the one that it was given, or else now.
+[[nodiscard]] std::int64_t judged_at(X509_STORE_CTX* about);
 
 [[nodiscard]] std::string hex(const unsigned char* bytes, std::size_t count);
 [[nodiscard]] std::string hex(const ASN1_INTEGER* serial);

@@ -156,12 +156,7 @@ class cause {
   // ---- the other kinds ----
 
   [[nodiscard]] std::string validity_words() const {
-    const X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(about_);
-    const bool has_time = (X509_VERIFY_PARAM_get_flags(const_cast<X509_VERIFY_PARAM*>(rules)) &
-                           X509_V_FLAG_USE_CHECK_TIME) != 0;
-    const std::string today =
-        " (it is " +
-        date_words(has_time ? std::int64_t{X509_VERIFY_PARAM_get_time(rules)} : clock_seconds()) + " here)";
+    const std::string today = " (it is " + date_words(judged_at(about_)) + " here)";
     const bool is_ours = in_.is_own || is_anchor_;
     if (code_ == X509_V_ERR_CERT_HAS_EXPIRED)
       return which() + " expired on " + date_words(seconds_of(X509_get0_notAfter(at_))) + today +

@@ -135,17 +135,6 @@ bool needs_other_lists(const X509_CRL* list) {
   return point != nullptr && (point->indirectCRL > 0 || point->onlysomereasons != nullptr);
 }
 
-/// By the clock that OpenSSL has judged it by.
-bool begins_soon(const X509_CRL* list, X509_STORE_CTX* about) {
-  if (list == nullptr) return false;
-  X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(about);
-  const bool has_own = (X509_VERIFY_PARAM_get_flags(rules) & X509_V_FLAG_USE_CHECK_TIME) != 0;
-  std::time_t own = X509_VERIFY_PARAM_get_time(rules);
-  const time_ptr soonest(
-      ASN1_TIME_set(nullptr, seconds_of(X509_CRL_get0_lastUpdate(list)) - clock_tolerance));
-  return soonest != nullptr && X509_cmp_time(soonest.get(), has_own ? &own : nullptr) < 0;
-}
-
 }  // namespace
 
 result<std::vector<signed_list>> read_revocations(const settings& from, const material& read,
@@ -233,7 +222,9 @@ bool is_forgiven(X509_STORE_CTX* about, bool is_needed) {
   const int code = X509_STORE_CTX_get_error(about);
   if (!is_needed && (code == X509_V_ERR_UNABLE_TO_GET_CRL || code == X509_V_ERR_CRL_HAS_EXPIRED)) return true;
   if (code != X509_V_ERR_CRL_NOT_YET_VALID) return false;
-  return !is_needed || begins_soon(X509_STORE_CTX_get0_current_crl(about), about);
+  if (!is_needed) return true;
+  const X509_CRL* const list = X509_STORE_CTX_get0_current_crl(about);
+  return list != nullptr && seconds_of(X509_CRL_get0_lastUpdate(list)) <= judged_at(about) + clock_tolerance;
 }
 
 bool needs_lists(const settings& from) { return from.rules == profile::strict && !from.crl_file.empty(); }
