@@ -9,6 +9,7 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
+#include "tls/files/file_text.hpp"
 #include "tls/trust/validity.hpp"
 
 namespace hauberk::tls {
@@ -98,11 +99,9 @@ crl_ptr shared(X509_CRL* list) {
 
 told_list filed(const signed_list& one, const material& read) {
   auto taken = take_told(der_of(one.list.get()), read);
-  told_list made{shared(one.list.get()), describe(one.list.get(), one.signer), {}};
-  if (!taken)
-    made.obstacle = taken.error().text;
-  else if (made.obstacle = std::move(taken->obstacle); made.obstacle.empty())
-    made.is.der = std::move(taken->is.der);
+  told_list made = taken ? std::move(*taken)
+                         : told_list{nullptr, describe(one.list.get(), one.signer), taken.error().text};
+  made.list = shared(one.list.get());
   made.is.is_on_file = true;
   return made;
 }
@@ -127,14 +126,6 @@ void keep_bounds(std::map<std::string, told_list>& all) {
   }
 }
 
-/// OpenSSL passes over such a list.
-bool needs_other_lists(const X509_CRL* list) {
-  const std::unique_ptr<ISSUING_DIST_POINT, freer<ISSUING_DIST_POINT_free>> point(
-      static_cast<ISSUING_DIST_POINT*>(
-          X509_CRL_get_ext_d2i(list, NID_issuing_distribution_point, nullptr, nullptr)));
-  return point != nullptr && (point->indirectCRL > 0 || point->onlysomereasons != nullptr);
-}
-
 }  // namespace
 
 result<std::vector<signed_list>> read_revocations(const settings& from, const material& read,
@@ -142,19 +133,21 @@ result<std::vector<signed_list>> read_revocations(const settings& from, const ma
   std::vector<signed_list> kept;
   if (from.crl_file.empty()) return kept;
   const reading about{from, read, 0, words};
-  auto file = read_text("socket.ssl_crl", from.crl_file, words);
-  if (!file) return file.error();
-  auto all = lists_of(*file);
+  const auto file = read_whole(from.crl_file);
+  if (!file) return about.wrong(errc::bad_file, file.error().text);
+  const std::string& text = file->is.text;
+  if (text.empty()) return about.wrong(errc::bad_file, "the file is empty: expected PEM");
+  auto all = lists_of(text);
   if (!all) return about.wrong(errc::bad_file, all.error().text);
   if (all->empty())
-    return about.wrong(errc::bad_file, words_for_none(*file, from.crl_file, "a revocation list", "X509 CRL"));
+    return about.wrong(errc::bad_file, words_for_none(text, from.crl_file, "a revocation list", "X509 CRL"));
   if (all->size() > file_lists_max)
     return about.wrong(errc::bad_file, "more than 256 lists: is it the right file?");
   for (crl_ptr& list : *all) {
     auto signer = signer_of(list.get(), about);
     if (!signer) return signer.error();
     const std::string issuer = name_text(X509_CRL_get_issuer(list.get()));
-    if (scope_of(list.get()) == scope::changes || needs_other_lists(list.get()))
+    if (scope_of(list.get()) == scope::needs_others)
       return about.wrong(errc::bad_file, "a CRL of " + issuer +
                                              " is a delta CRL, an indirect one or one for some reasons only, "
                                              "whose entries would not count: use the CA's full CRL");

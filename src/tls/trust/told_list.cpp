@@ -3,6 +3,7 @@
 #include <openssl/x509v3.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "base/assert.hpp"
@@ -39,25 +40,15 @@ extension<Kind, Free> extension_of(const X509_CRL* list, int which) {
   return made;
 }
 
-auto number_ext(const X509_CRL* list) {
-  return extension_of<ASN1_INTEGER, ASN1_INTEGER_free>(list, NID_crl_number);
-}
-
-/// Big endian, no zeros in front; nothing where there is none, or none that counts.
-std::string number_of(const X509_CRL* list) {
-  const auto number = number_ext(list);
-  if (number.is == nullptr || ASN1_STRING_type(number.is.get()) == V_ASN1_NEG_INTEGER) return {};
+/// Big endian, no zeros in front; empty where there is none. Nothing for one that is broken or negative.
+std::optional<std::string> number_of(const X509_CRL* list) {
+  const auto number = extension_of<ASN1_INTEGER, ASN1_INTEGER_free>(list, NID_crl_number);
+  if (number.is == nullptr && !number.is_broken) return std::string();
+  if (number.is_broken || ASN1_STRING_type(number.is.get()) == V_ASN1_NEG_INTEGER) return std::nullopt;
   const auto* bytes = reinterpret_cast<const char*>(ASN1_STRING_get0_data(number.is.get()));
   std::string text(bytes, static_cast<std::size_t>(ASN1_STRING_length(number.is.get())));
   text.erase(0, std::min(text.find_first_not_of('\0'), text.size()));
   return text;
-}
-
-bool has_good_number(const X509_CRL* list) {
-  const auto number = number_ext(list);
-  return !number.is_broken &&
-         (number.is == nullptr || ASN1_STRING_type(number.is.get()) != V_ASN1_NEG_INTEGER) &&
-         number_of(list).size() <= base::limits::list_number_bytes_max;
 }
 
 bool any_critical(const STACK_OF(X509_EXTENSION) * all, int but_for) {
@@ -121,7 +112,7 @@ std::string obstacle_of(X509_CRL* list, const base::buffer& der, const material&
   if (der.size() > base::limits::list_bytes_max)
     return "has " + std::to_string(der.size()) + " bytes, expected at most " +
            std::to_string(base::limits::list_bytes_max);
-  if (!has_good_number(list))
+  if (const auto number = number_of(list); !number || number->size() > base::limits::list_number_bytes_max)
     return "has a number that no list has: expected none, or a positive one of at most " +
            std::to_string(base::limits::list_number_bytes_max) + " bytes";
   if (has_unknown_demand(list)) return "has a critical extension that is not known here";
@@ -157,8 +148,12 @@ std::vector<X509*> issuers_of(const X509_CRL* list, const material& read) {
 }
 
 scope scope_of(const X509_CRL* list) {
-  if (X509_CRL_get_ext_by_NID(list, NID_delta_crl, -1) >= 0) return scope::changes;
-  return X509_CRL_get_ext_by_NID(list, NID_issuing_distribution_point, -1) >= 0 ? scope::part : scope::all;
+  if (X509_CRL_get_ext_by_NID(list, NID_delta_crl, -1) >= 0) return scope::needs_others;
+  const auto point =
+      extension_of<ISSUING_DIST_POINT, ISSUING_DIST_POINT_free>(list, NID_issuing_distribution_point);
+  if (point.is == nullptr) return point.is_broken ? scope::part : scope::all;
+  return point.is->indirectCRL > 0 || point.is->onlysomereasons != nullptr ? scope::needs_others
+                                                                           : scope::part;
 }
 
 base::buffer der_of(const X509_CRL* list) {
@@ -175,7 +170,7 @@ revocation_list describe(X509_CRL* list, X509* signer) {
   const base::buffer der = der_of(list);
   revocation_list made;
   made.id.issuer = issuer_id(signer);
-  made.id.number = number_of(list);
+  made.id.number = number_of(list).value_or("");
   made.id.this_update = std::max<std::int64_t>(0, seconds_of(X509_CRL_get0_lastUpdate(list)));
   made.id.digest = digest_of(reinterpret_cast<const unsigned char*>(der.data()), der.size());
   made.issuer = short_name(X509_CRL_get_issuer(list));

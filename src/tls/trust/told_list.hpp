@@ -29,8 +29,9 @@ struct told_list {
 [[nodiscard]] revocation_list describe(X509_CRL* list, X509* signer);
 [[nodiscard]] base::buffer der_of(const X509_CRL* list);
 
-/// A list that lacks some of its issuer's certificates on purpose says nothing of the others.
-enum class scope { all, part, changes };
+/// A list that lacks some of its issuer's certificates on purpose says nothing of the others. OpenSSL
+/// passes over one that needs other lists: a delta list, an indirect one, or one for some reasons only.
+enum class scope { all, part, needs_others };
 [[nodiscard]] scope scope_of(const X509_CRL* list);
 
 /// Names a CA: 32 bytes, the same for all its certificates with one name and one key.
