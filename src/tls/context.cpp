@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 
 #include "base/assert.hpp"
 #include "base/format.hpp"
@@ -54,15 +55,10 @@ result<void> check_dates(const settings& from, const certificate& own, std::int6
   return {};
 }
 
-std::string anchors_text(const material& read) {
-  std::string text;
-  std::size_t shown = 0;
-  for (const x509_ptr& anchor : read.anchors) {
-    if (++shown > 3) break;
-    text += (text.empty() ? "" : " or ") + name_text(X509_get_subject_name(anchor.get()));
-  }
-  if (read.anchors.size() > 3) text += " or " + std::to_string(read.anchors.size() - 3) + " more";
-  return text;
+std::string anchors_text(std::span<const certificate> all) {
+  const std::size_t shown = std::min<std::size_t>(all.size(), 3);
+  return base::join(all.first(shown), " or ", &certificate::subject) +
+         (all.size() > shown ? fmt::format(" or {} more", all.size() - shown) : "");
 }
 
 void apply_rules(X509_VERIFY_PARAM* rules, const settings& from, bool looks_up) {
@@ -86,8 +82,9 @@ x509_store_ptr make_store(const material& read, const std::vector<list_in_force>
 }
 
 /// The own chain as a peer will see it, for both roles.
-result<void> check_own_chain(const settings& from, const material& read, const certificate& own,
+result<void> check_own_chain(const settings& from, const material& read, const context::state& made,
                              std::int64_t now, X509_STORE* store, bool looks_up) {
+  const certificate& own = made.own;
   if (const std::string why = objection(read.own.get(), read.shared_pair, from.rules); !why.empty()) {
     return unusable(from, "certificate " + own.subject + " cannot be used: " + why);
   }
@@ -119,7 +116,7 @@ result<void> check_own_chain(const settings& from, const material& read, const c
                   "certificate has to be self-signed)"
             : cause_words(check.get(),
                           {.is_own = true,
-                           .anchors = anchors_text(read) +
+                           .anchors = made.anchors +
                                       (from.ca_file.empty() ? "" : " in socket.ssl_ca " + from.ca_file)}));
     break;
   }
@@ -207,11 +204,10 @@ result<ssl_ctx_ptr> make_ctx(const context::state::source& by, X509_STORE* store
 
 /// What depends on the lists in force.
 result<void> fill(context::state& made, X509_STORE* store, chosen_lists&& chosen) {
-  made.lists = std::move(chosen.known);
-  made.revoked = std::move(chosen.all);
+  made.lists = std::make_shared<const chosen_lists>(std::move(chosen));
   for (const auto& [side, method] :
        {std::pair{&made.client, TLS_client_method()}, std::pair{&made.server, TLS_server_method()}}) {
-    auto ctx = make_ctx(*made.from, store, !made.revoked.empty(), method);
+    auto ctx = make_ctx(*made.from, store, !made.lists->all.empty(), method);
     if (!ctx) return ctx.error();
     *side = std::move(*ctx);
   }
@@ -299,12 +295,12 @@ result<context> context::load(const settings& from, std::int64_t now, const base
   made->rekey = from.rekey;
   made->policy = policy_text_of(from, *read, *spoken, made->who.text(made->checks_names));
   if (auto good = check_size(made->policy, from); !good) return good.error();
-  made->anchors = anchors_text(*read);
   for (const x509_ptr& anchor : read->anchors) made->anchors_pem += pem_of(anchor.get());
   for (const x509_ptr& anchor : read->anchors) made->trusted.push_back(describe(anchor.get()));
+  made->anchors = anchors_text(made->trusted);
   if (auto good = check_dates(from, made->own, now); !good) return good.error();
   const x509_store_ptr store = make_store(*read, chosen.all, from);
-  if (auto good = check_own_chain(from, *read, made->own, now, store.get(), !chosen.all.empty()); !good)
+  if (auto good = check_own_chain(from, *read, *made, now, store.get(), !chosen.all.empty()); !good)
     return good.error();
   if (auto good = check_key_type(from, *read, *spoken); !good) return good.error();
   if (auto good = check_chain_size(from, *read); !good) return good.error();
@@ -331,9 +327,7 @@ result<context> context::load(const settings& from, std::int64_t now, const base
 }
 
 context context::with_lists(const std::vector<base::buffer>& told) const {
-  auto made = std::make_shared<state>();
-  static_cast<context_basis&>(*made) = *state_;
-  made->from = state_->from;
+  auto made = std::make_shared<state>(*state_);
   chosen_lists chosen = choose_lists(made->from->on_file, told, made->from->read);
   const x509_store_ptr store = make_store(made->from->read, chosen.all, made->from->from);
   HAUBERK_ASSERT(fill(*made, store.get(), std::move(chosen)), "what was good goes on to be");
@@ -359,7 +353,7 @@ bool context::is_revoked(const certificate& shown) const {
   if (BN_hex2bn(&number, shown.serial.c_str()) == 0) return false;
   const integer_ptr serial(BN_to_ASN1_INTEGER(number, nullptr));
   BN_free(number);
-  return std::any_of(state_->revoked.begin(), state_->revoked.end(), [&](const list_in_force& one) {
+  return std::ranges::any_of(state_->lists->all, [&](const list_in_force& one) {
     X509_REVOKED* found = nullptr;
     return name_text(X509_CRL_get_issuer(one.list.get())) == shown.issuer &&
            X509_CRL_get0_by_serial(one.list.get(), &found, serial.get()) == 1;
@@ -367,7 +361,7 @@ bool context::is_revoked(const certificate& shown) const {
 }
 
 bool context::has_local_list() const {
-  return std::ssize(state_->revoked) > std::ranges::count_if(lists(), &revocation_list::may_be_told);
+  return std::ssize(state_->lists->all) > std::ranges::count_if(lists(), &revocation_list::may_be_told);
 }
 
 std::string summary(const certificate& of) {
@@ -384,7 +378,7 @@ const std::vector<base::anchor_id>& context::anchors_on_file() const { return st
 const std::vector<base::anchor_id>& context::anchors_in_policy() const {
   return state_->from->read.in_policy;
 }
-const std::vector<revocation_list>& context::lists() const { return state_->lists; }
+const std::vector<revocation_list>& context::lists() const { return state_->lists->known; }
 const std::string* context::list_issuer(const std::string& id) const {
   const auto at = state_->from->list_issuers.find(id);
   return at == state_->from->list_issuers.end() ? nullptr : &at->second;

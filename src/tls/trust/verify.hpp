@@ -16,8 +16,8 @@ namespace hauberk::tls {
 inline constexpr int security_level = 2;   ///< of OpenSSL: 112 bits, so RSA 2048, no SHA-1
 inline constexpr int chain_depth_max = 8;  ///< intermediates between a node and its anchor
 
-/// What a context keeps when it gets other lists.
-struct context_basis {
+/// The one state behind all copies of a context.
+struct context::state {
   certificate own;
   bool shared_pair = false;  ///< one certificate, its own trust anchor, at all nodes
   bool checks_names = true;
@@ -29,13 +29,8 @@ struct context_basis {
   std::string anchors;  ///< their subjects, for messages
   std::string anchors_pem;
   std::vector<certificate> trusted;
-};
-
-/// The one state behind all copies of a context.
-struct context::state : context_basis {
-  std::vector<revocation_list> lists;  ///< see `context::lists`
-  std::vector<list_in_force> revoked;  ///< all that are in force
-  ssl_ctx_ptr client, server;
+  std::shared_ptr<const chosen_lists> lists;
+  std::shared_ptr<SSL_CTX> client, server;
   struct source;
   std::shared_ptr<const source> from;  ///< to be made again with other lists
 };
