@@ -20,24 +20,10 @@ constexpr std::array<std::string_view, 13> allowed{
     "DHE-RSA-CHACHA20-POLY1305",
 };
 
-// What people write, upper case, and OpenSSL's name for it.
-constexpr std::array<std::array<std::string_view, 2>, 15> group_names{{
-    {"X25519MLKEM768", "X25519MLKEM768"},
-    {"SECP256R1MLKEM768", "SecP256r1MLKEM768"},
-    {"SECP384R1MLKEM1024", "SecP384r1MLKEM1024"},
-    {"X25519", "X25519"},
-    {"X448", "X448"},
-    {"P-256", "P-256"},
-    {"PRIME256V1", "P-256"},
-    {"SECP256R1", "P-256"},
-    {"P-384", "P-384"},
-    {"SECP384R1", "P-384"},
-    {"P-521", "P-521"},
-    {"SECP521R1", "P-521"},
-    {"FFDHE2048", "ffdhe2048"},
-    {"FFDHE3072", "ffdhe3072"},
-    {"FFDHE4096", "ffdhe4096"},
-}};
+// As OpenSSL spells them. People write them in any case.
+constexpr std::array<std::string_view, 11> group_names{
+    "X25519MLKEM768", "SecP256r1MLKEM768", "SecP384r1MLKEM1024", "X25519",   "X448", "P-256", "P-384",
+    "P-521",          "ffdhe2048",         "ffdhe3072",          "ffdhe4096"};
 
 // No SHA-1 and no PKCS#1 v1.5, whose padding has been forged more than once. The order is that of preference.
 constexpr std::array<std::string_view, 11> signature_names{
@@ -193,7 +179,6 @@ result<void> settle_versions(const settings& from, const asker& who, algorithms&
   const bool only_new = into.ciphers.empty() && !into.suites.empty();
   into.version_max = *high != 0 ? *high : only_old ? 12 : 13;
   into.version_min = *low != 0 ? *low : into.version_max;
-  const std::string range = into.versions_text();
   if (into.version_min > into.version_max) {
     return error(errc::bad_option,
                  "socket.ssl_min_version: " + version_text(into.version_min) +
@@ -205,7 +190,7 @@ result<void> settle_versions(const settings& from, const asker& who, algorithms&
     return error(errc::bad_option,
                  "socket.ssl_profile: strict takes TLS 1.3 only, but versions or "
                  "socket.ssl_cipher ask for TLS " +
-                     range + ": leave them out or write TLS 1.3 suites");
+                     into.versions_text() + ": leave them out or write TLS 1.3 suites");
   }
   if (only_old && into.version_max == 13) {
     return error(errc::bad_option,
@@ -305,9 +290,7 @@ result<void> read_signatures(const settings& from, algorithms& into) {
   const auto* const end = is_strict ? signature_names.begin() + strict_signatures : signature_names.end();
   const std::vector<std::string> usual(signature_names.begin(), end);
   for (const std::string& written : split(from.signatures)) {
-    const std::string name = upper(written);
-    const auto* const found =
-        std::find_if(signature_names.begin(), end, [&](std::string_view one) { return upper(one) == name; });
+    const auto* const found = std::ranges::find(signature_names.begin(), end, upper(written), upper);
     if (found == end) return refuse_signature(written, is_strict);
     if (!is_among(into.signatures, *found)) into.signatures.emplace_back(*found);
   }
@@ -343,8 +326,11 @@ result<algorithms> read_algorithms(const settings& from, std::string_view key) {
 
 std::string group_name(std::string_view openssl) {
   const std::string name = upper(openssl);
-  const auto known = std::ranges::find_if(group_names, [&](const auto& one) { return one[0] == name; });
-  return std::string(known != group_names.end() ? (*known)[1] : openssl);
+  if (name == "PRIME256V1" || name == "SECP256R1") return "P-256";
+  if (name == "SECP384R1") return "P-384";
+  if (name == "SECP521R1") return "P-521";
+  const auto known = std::ranges::find(group_names, name, upper);
+  return std::string(known != group_names.end() ? *known : openssl);
 }
 
 }  // namespace hauberk::tls
