@@ -34,6 +34,13 @@ using x509_store_ptr = std::unique_ptr<X509_STORE, freer<X509_STORE_free>>;
 using ssl_ctx_ptr = std::unique_ptr<SSL_CTX, freer<SSL_CTX_free>>;
 using ssl_ptr = std::unique_ptr<SSL, freer<SSL_free>>;
 
+/// Null if `der` does not begin with such an object. Then OpenSSL's error queue has the reason.
+template <typename Pointer, auto Decode>
+[[nodiscard]] Pointer decode(std::string_view der) {
+  const auto* at = reinterpret_cast<const unsigned char*>(der.data());
+  return Pointer(Decode(nullptr, &at, static_cast<long>(der.size())));
+}
+
 /// The oldest reason in OpenSSL's error queue in words, and an empty queue behind it.
 [[nodiscard]] std::string take_openssl_reason();
 /// `step` is what OpenSSL did not do; its queue has the reason.

@@ -92,9 +92,7 @@ result<container> read_pkcs12(std::string_view der, const std::string& path,
 }
 
 std::vector<x509_ptr> read_pkcs7(std::string_view der) {
-  const auto* at = reinterpret_cast<const unsigned char*>(der.data());
-  const std::unique_ptr<PKCS7, freer<PKCS7_free>> message(
-      d2i_PKCS7(nullptr, &at, static_cast<long>(der.size())));
+  const auto message = decode<std::unique_ptr<PKCS7, freer<PKCS7_free>>, d2i_PKCS7>(der);
   std::vector<x509_ptr> made;
   const bool has_some =
       message != nullptr && PKCS7_type_is_signed(message.get()) && message->d.sign != nullptr;

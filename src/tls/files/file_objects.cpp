@@ -30,12 +30,6 @@ std::string on_line(const pem_block& one) { return "line " + std::to_string(one.
 
 bool is_der(std::string_view file) { return file.starts_with('\x30'); }
 
-template <typename Pointer, auto Decode>
-Pointer decode(std::string_view der) {
-  const auto* at = reinterpret_cast<const unsigned char*>(der.data());
-  return Pointer(Decode(nullptr, &at, static_cast<long>(der.size())));
-}
-
 bool rejects_nodes(X509* one) {
   const STACK_OF(ASN1_OBJECT)* all = X509_get0_reject_objects(one);
   for (int i = 0; i < sk_ASN1_OBJECT_num(all); ++i) {
@@ -207,19 +201,11 @@ std::string block_words(const std::string& label) {
 
 std::string der_words(std::string_view file) {
   using request_ptr = std::unique_ptr<X509_REQ, freer<X509_REQ_free>>;
-  std::string made;
-  if (decode<x509_ptr, d2i_X509>(file) != nullptr || !read_pkcs7(file).empty())
-    made = "a certificate";
-  else if (decode<crl_ptr, d2i_X509_CRL>(file) != nullptr)
-    made = "a revocation list";
-  else if (decode<request_ptr, d2i_X509_REQ>(file) != nullptr)
-    made = "a certificate request";
-  else if (is_pkcs12(file))
-    made = "PKCS #12 (.p12, .pfx)";
-  else if (!block_of(file).text.text.empty())
-    made = "a private key";
-  ERR_clear_error();
-  return made;
+  if (decode<x509_ptr, d2i_X509>(file) != nullptr || !read_pkcs7(file).empty()) return "a certificate";
+  if (decode<crl_ptr, d2i_X509_CRL>(file) != nullptr) return "a revocation list";
+  if (decode<request_ptr, d2i_X509_REQ>(file) != nullptr) return "a certificate request";
+  if (is_pkcs12(file)) return "PKCS #12 (.p12, .pfx)";
+  return block_of(file).text.text.empty() ? "" : "a private key";
 }
 
 /// What other programs' files begin with, or have in them.
@@ -311,6 +297,7 @@ std::string words_for_none(const std::string& file, const std::string& path, con
   if (std::string foreign = foreign_words(file, path); !foreign.empty()) return foreign;
   std::vector<std::string> seen;
   if (is_der(file)) seen.push_back(der_words(file));
+  ERR_clear_error();
   for (const pem_block& one : read_blocks(file)) {
     seen.push_back(block_words(one.label));
     if (seen.back() == expected)

@@ -83,14 +83,11 @@ result<secret_text> read_password(const settings& from, const base::logger& word
 
 /// The host's answer; whatever goes wrong with it, it is none.
 secret_text ask_host(const settings& from) {
-  secret_text answer;
-  if (!from.passphrase) return answer;
   try {
-    answer.text = from.passphrase(from.key_file);
+    return from.passphrase ? secret_text(from.passphrase(from.key_file)) : secret_text();
   } catch (...) {
-    answer.text.clear();
+    return {};
   }
-  return answer;
 }
 
 result<key_ptr> read_stored_key(const source& where, guard how, const passphrase_source& passphrase,

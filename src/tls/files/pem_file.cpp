@@ -29,12 +29,10 @@ result<void> write_draft(const std::string& path, std::string_view text, mode_t 
   // The umask may only take rights away, and a key must be ours alone whatever it says.
   const bool good =
       ::fchmod(file, mode) == 0 && write_all(file, std::as_bytes(std::span(text))) && ::fsync(file) == 0;
-  const int reason = errno;
+  result<void> written = good ? result<void>() : file_failed(path, "write the file");
   ::close(file);
-  if (good) return {};
-  ::unlink(draft.c_str());
-  errno = reason;
-  return file_failed(path, "write the file");
+  if (!good) ::unlink(draft.c_str());
+  return written;
 }
 
 /// Renames, but not over another file. Not every file system can do it in one step; a second name and then
@@ -101,12 +99,11 @@ result<void> create_file(const std::string& path, std::string_view text, mode_t 
     sync_folder_of(path);
     return {};
   }
-  const int reason = errno;
+  const bool is_taken = errno == EEXIST;
+  error why = file_failed(path, "create the file");
+  if (is_taken) why.text = path + ": exists already and is not overwritten: choose another name or folder";
   ::unlink(draft_of(path).c_str());
-  errno = reason;
-  if (reason != EEXIST) return file_failed(path, "create the file");
-  return error(errc::bad_file,
-               path + ": exists already and is not overwritten: choose another name or folder");
+  return why;
 }
 
 result<void> replace_file(const std::string& path, std::string_view text, mode_t mode) {

@@ -45,8 +45,7 @@ std::string pem_of(const std::vector<revocation_list>& all) {
   std::string text;
   for (const revocation_list& one : all) {
     if (!one.may_be_told()) continue;
-    const auto* at = reinterpret_cast<const unsigned char*>(one.der.data());
-    const crl_ptr list(d2i_X509_CRL(nullptr, &at, static_cast<long>(one.der.size())));
+    const auto list = decode<crl_ptr, d2i_X509_CRL>(one.der.text());
     if (list != nullptr) text += pem_of(list.get());
   }
   ERR_clear_error();
