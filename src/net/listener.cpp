@@ -30,32 +30,23 @@ listener::listener(hub& shared, asio::io_context& context)
       acceptor_(strand_),
       timer_(strand_) {}
 
-result<void> listener::open(const tcp::endpoint& at, const std::string& written, bool also_v4) {
+result<void> listener::open(const tcp::endpoint& at, const std::string& written) {
   const auto failed = [&](errc code, const std::string& why) {
     return hauberk::error(code, "cannot listen on " + written + ": " + why);
   };
   if (const std::string flaw = flaw_of(at); !flaw.empty()) return failed(errc::bad_address, flaw);
-  const int fd = mark_.open([&] {
-    return ::socket(at.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, IPPROTO_TCP);
-  });
-  if (fd < 0) return failed(errc::bad_address, std::system_category().message(errno));
-  boost::system::error_code problem;
-  acceptor_.assign(at.protocol(), fd, problem);
-  if (problem) {
-    mark_.end();
-    ::close(fd);
-    return failed(errc::internal, problem.message());
-  }
+  boost::system::error_code problem = net::open(acceptor_, mark_, at, hub_.how);
+  if (problem) return failed(errc::bad_address, problem.message());
   boost::system::error_code ignored;
   acceptor_.set_option(tcp::acceptor::reuse_address(true), ignored);
-  if (at.protocol() == tcp::v6()) acceptor_.set_option(asio::ip::v6_only(!also_v4), ignored);
-  set_buffers(acceptor_, hub_.how);
+  if (at.protocol() == tcp::v6())
+    acceptor_.set_option(asio::ip::v6_only(!at.address().is_unspecified()), ignored);
   acceptor_.non_blocking(true, ignored);
   acceptor_.bind(at, problem);
   if (!problem) acceptor_.listen(asio::socket_base::max_listen_connections, problem);
   if (!problem) {
     at_ = acceptor_.local_endpoint(ignored);
-    (void)hub_.cut.add(fd);
+    (void)hub_.cut.add(acceptor_.native_handle());
     return {};
   }
   mark_.end();

@@ -17,8 +17,8 @@ class listener : public std::enable_shared_from_this<listener> {
  public:
   listener(hub& shared, asio::io_context& context);
 
-  /// Binds and listens; port 0 = any.
-  result<void> open(const tcp::endpoint& at, const std::string& written, bool also_v4);
+  /// Binds and listens; port 0 = any. The unspecified address of IPv6 takes IPv4, too.
+  result<void> open(const tcp::endpoint& at, const std::string& written);
   void start();
   void stop();
   [[nodiscard]] std::uint16_t port() const { return at_.port(); }

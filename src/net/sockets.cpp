@@ -2,7 +2,6 @@
 
 #include <netinet/tcp.h>
 #include <sys/socket.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <boost/asio/ip/udp.hpp>
@@ -22,22 +21,6 @@ std::string host_of(const tcp::endpoint& at) {
 }
 
 std::string text_of(const tcp::endpoint& at) { return base::options::join_address(host_of(at), at.port()); }
-
-boost::system::error_code open(socket& made, parent_only& mark, const tcp::endpoint& to,
-                               const settings& how) {
-  const int fd = mark.open_socket(
-      [&] { return ::socket(to.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, IPPROTO_TCP); });
-  if (fd < 0) return {errno, boost::system::system_category()};
-  boost::system::error_code problem;
-  made.assign(to.protocol(), fd, problem);
-  if (problem) {
-    mark.end();
-    ::close(fd);
-    return problem;
-  }
-  set_buffers(made, how);
-  return {};
-}
 
 asio::ip::address source_towards(const asio::ip::address& there) {
   using asio::ip::udp;

@@ -2,10 +2,14 @@
 // moment, no Nagle, addresses as people write them.
 #pragma once
 
+#include <sys/socket.h>
+#include <unistd.h>
+
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/strand.hpp>
+#include <cerrno>
 #include <chrono>
 #include <string>
 
@@ -25,17 +29,27 @@ using timer = asio::basic_waitable_timer<std::chrono::steady_clock,
 [[nodiscard]] std::string host_of(const tcp::endpoint& at);
 [[nodiscard]] std::string text_of(const tcp::endpoint& at);
 
-/// The kernel's own sizes are no reason to fail. Accepted sockets inherit them, and the window with them.
-void set_buffers(auto& of, const settings& how) {
-  boost::system::error_code ignored;
+/// Opens a socket or an acceptor for the family of `at`: close-on-exec, marked by `mark`, and with the kernel
+/// buffers of `how`. Accepted sockets inherit these, and the window with them.
+[[nodiscard]] boost::system::error_code open(auto& made, parent_only& mark, const tcp::endpoint& at,
+                                             const settings& how) {
+  const int fd = mark.open_socket(
+      [&] { return ::socket(at.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, IPPROTO_TCP); });
+  if (fd < 0) return {errno, boost::system::system_category()};
+  boost::system::error_code problem;
+  made.assign(at.protocol(), fd, problem);
+  if (problem) {
+    mark.end();
+    ::close(fd);
+    return problem;
+  }
+  boost::system::error_code ignored;  // the kernel's own sizes are no reason to fail
   if (how.receive_buffer_bytes > 0)
-    of.set_option(socket::receive_buffer_size(how.receive_buffer_bytes), ignored);
-  if (how.send_buffer_bytes > 0) of.set_option(socket::send_buffer_size(how.send_buffer_bytes), ignored);
+    made.set_option(socket::receive_buffer_size(how.receive_buffer_bytes), ignored);
+  if (how.send_buffer_bytes > 0) made.set_option(socket::send_buffer_size(how.send_buffer_bytes), ignored);
+  return {};
 }
 
-/// A fresh socket for `to`, close-on-exec, marked by `mark`, and with the kernel buffers of `how`.
-[[nodiscard]] boost::system::error_code open(socket& made, parent_only& mark, const tcp::endpoint& to,
-                                             const settings& how);
 /// The address that packets to `there` would leave from; unspecified where there is no way. Asks the kernel;
 /// nothing is sent.
 [[nodiscard]] asio::ip::address source_towards(const asio::ip::address& there);

@@ -39,34 +39,24 @@ struct transport::inside {
   std::optional<asio::executor_work_guard<asio::io_context::executor_type>> work;
 
   result<void> listen(const std::string& written);
-  result<std::shared_ptr<listener>> bind(const tcp::endpoint& at, const std::string& written);
   /// One more than links may work side by side: for handshakes.
   [[nodiscard]] unsigned threads() const { return std::max(1U, shared.how.io_threads) + 1; }
 };
-
-result<std::shared_ptr<listener>> transport::inside::bind(const tcp::endpoint& at,
-                                                          const std::string& written) {
-  const auto made = std::make_shared<listener>(shared, context);
-  const bool any_v6 = at.address().is_v6() && at.address().is_unspecified();
-  auto opened = made->open(at, written, any_v6);
-  if (opened) return made;
-  if (any_v6 && opened.error().code != errc::address_in_use) {  // a host without IPv6
-    const auto v4 = std::make_shared<listener>(shared, context);
-    if (v4->open({asio::ip::address_v4::any(), at.port()}, written, false)) return v4;
-  }
-  return opened.error();
-}
 
 result<void> transport::inside::listen(const std::string& written) {
   auto found = endpoints_of(context, written);
   if (!found) return found.error();
   for (tcp::endpoint at : *found) {
     if (at.port() == 0) at.port(shared.port);  // a name with two addresses gets one port
-    auto made = bind(at, written);
-    if (!made) return made.error();
-    if (shared.port == 0) shared.port = (*made)->port();
+    auto made = std::make_shared<listener>(shared, context);
+    if (auto opened = made->open(at, written); !opened) {
+      const bool any_v6 = at.address().is_v6() && at.address().is_unspecified();
+      const bool may_lack_ipv6 = any_v6 && opened.error().code != errc::address_in_use;
+      if (!may_lack_ipv6 || !made->open({asio::ip::address_v4::any(), at.port()}, written)) return opened;
+    }
+    if (shared.port == 0) shared.port = made->port();
     shared.listening.push_back(at.address());
-    listeners.push_back(std::move(*made));
+    listeners.push_back(std::move(made));
   }
   return {};
 }
