@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/post.hpp>
+#include <utility>
 
 #include "mesh/address.hpp"
 #include "mesh/mesh.hpp"
@@ -47,13 +48,12 @@ void dialling::resolve() {
   boost::system::error_code not_numeric;
   const auto numeric = asio::ip::make_address(parts->host, not_numeric);
   if (!not_numeric) {
-    is_resolving_ = false;
     endpoints_.emplace_back(numeric, parts->port);
     return try_next();
   }
   set(timer_, deadline_);
   timer_.async_wait([self = shared_from_this()](const boost::system::error_code& problem) {
-    if (!problem && self->is_resolving_) self->on_timer();
+    if (!problem && self->endpoints_.empty()) self->on_timer();
   });
   // Asio's own way would start a thread that is neither ours nor the host's.
   hub_.names.find(parts->host, parts->port, [self = shared_from_this()](const lookups::found& names) {
@@ -64,7 +64,6 @@ void dialling::resolve() {
 void dialling::on_resolved(const lookups::found& names) {
   if (is_done_ || hub_.is_stopping()) return;
   timer_.cancel();
-  is_resolving_ = false;
   if (!names.trouble.empty())
     return fail(dial_failure::unresolved, "the name cannot be resolved: " + names.trouble);
   for (const tcp::endpoint& at : names.endpoints) {
@@ -88,11 +87,10 @@ void dialling::try_next() {
         is_own ? asio::error::make_error_code(asio::error::connection_refused)
                : open(socket_, mark_, to, hub_.how);
     if (problem) {
-      note(problem, false);
+      note(problem);
       continue;
     }
     bind_source(socket_, to.address(), hub_.listening);
-    is_late_ = false;
     const auto share = (deadline_ - now) / static_cast<std::int64_t>(endpoints_.size() - next_);
     set(timer_, now + std::max<base::duration>(share, std::chrono::milliseconds(10)));
     timer_.async_wait([self = shared_from_this(), turn = next_](const boost::system::error_code& failed) {
@@ -111,7 +109,7 @@ void dialling::try_next() {
 
 void dialling::on_timer() {
   if (is_done_ || hub_.is_stopping()) return;
-  if (is_resolving_) return fail(dial_failure::timed_out, "the name was not resolved in time");
+  if (endpoints_.empty()) return fail(dial_failure::timed_out, "the name was not resolved in time");
   is_late_ = true;
   close_socket();  // on_connected goes on with the next one
 }
@@ -122,26 +120,22 @@ void dialling::close_socket() {
   socket_.close(ignored);
 }
 
-void dialling::on_connected(const boost::system::error_code& problem) {
+void dialling::on_connected(boost::system::error_code problem) {
   timer_.cancel();
   if (is_done_ || hub_.is_stopping()) return;
-  boost::system::error_code here, there;
-  if (!problem && !is_late_) {
-    const tcp::endpoint mine = socket_.local_endpoint(here), theirs = socket_.remote_endpoint(there);
-    // A dial of a port of this host may meet itself (TCP's simultaneous open): nobody listens there.
-    if (!here && !there && mine == theirs) {
-      note(asio::error::connection_refused, false);
-      return try_next();
-    }
-    if (!here && !there) return succeed();
-  }
-  note(problem ? problem : here ? here : there, is_late_);
+  tcp::endpoint mine, theirs;
+  if (!problem) mine = socket_.local_endpoint(problem);
+  if (!problem) theirs = socket_.remote_endpoint(problem);
+  // A dial of a port of this host may meet itself (TCP's simultaneous open): nobody listens there.
+  if (!problem && mine == theirs) problem = asio::error::connection_refused;
+  if (!problem && !is_late_) return succeed(theirs);
+  note(problem);
   try_next();
 }
 
-void dialling::note(const boost::system::error_code& problem, bool late) {
+void dialling::note(const boost::system::error_code& problem) {
   close_socket();
-  late = late || problem == asio::error::timed_out;
+  const bool late = std::exchange(is_late_, false) || problem == asio::error::timed_out;
   if (late) {
     saw_late_ = true;
   } else if (problem == asio::error::connection_refused) {
@@ -157,10 +151,8 @@ void dialling::pass_over(const std::string& reason) {
   reasons_ += host_of(endpoints_[next_++]) + ": " + reason;
 }
 
-void dialling::succeed() {
+void dialling::succeed(const tcp::endpoint& remote) {
   is_done_ = true;
-  boost::system::error_code ignored;
-  const tcp::endpoint remote = socket_.remote_endpoint(ignored);
   const connection_id id = mesh::id_of_dial(token_);
   const auto made = std::make_shared<connection>(hub_, std::move(socket_), remote, id, token_, adapt_);
   mark_.end();  // the connection has its own

@@ -21,12 +21,12 @@ class dialling : public std::enable_shared_from_this<dialling> {
   void resolve();
   void on_resolved(const lookups::found& names);
   void try_next();
-  void on_connected(const boost::system::error_code& problem);
+  void on_connected(boost::system::error_code problem);
   void on_timer();
   void close_socket();
-  void note(const boost::system::error_code& problem, bool late);
+  void note(const boost::system::error_code& problem);
   void pass_over(const std::string& reason);
-  void succeed();
+  void succeed(const tcp::endpoint& remote);
   void fail(dial_failure why, const std::string& reason);
 
   hub& hub_;
@@ -39,9 +39,9 @@ class dialling : public std::enable_shared_from_this<dialling> {
   const transport::adaption adapt_;
 
   base::time_point deadline_{};
-  std::vector<tcp::endpoint> endpoints_;
+  std::vector<tcp::endpoint> endpoints_;  // empty while the name is being resolved
   std::size_t next_ = 0;
-  bool is_resolving_ = true, is_late_ = false;
+  bool is_late_ = false;  // the time of the address that is being tried is over
   bool is_done_ = false;
   bool saw_refusal_ = false, saw_late_ = false, saw_distant_trouble_ = false;
   std::string reasons_;  // "10.0.0.1: connection refused; …"
