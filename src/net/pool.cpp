@@ -26,16 +26,16 @@ void pool::join() {
 
 // A helper counts itself as resting before it looks for work, we look for those who rest after we have
 // counted the work: one of the two sees the other.
-void pool::begin() {
-  long_works_.fetch_add(1);
-  if (resting_.load() == 0) return;
-  const std::lock_guard hold(mutex_);
-  called_.notify_one();
+pool::long_work::long_work(pool& of) : of_(of) {
+  of_.long_works_.fetch_add(1);
+  if (of_.resting_.load() == 0) return;
+  const std::lock_guard hold(of_.mutex_);
+  of_.called_.notify_one();
 }
 
-void pool::end() {
-  helped_until_.store(transport::now() + stay);
-  long_works_.fetch_sub(1);
+pool::long_work::~long_work() {
+  of_.helped_until_.store(transport::now() + stay);
+  of_.long_works_.fetch_sub(1);
 }
 
 bool pool::needs_help() const { return long_works_.load() > 0 || transport::now() < helped_until_.load(); }

@@ -27,8 +27,8 @@ class pool {
   /// lives, and for a moment after it, there is another thread.
   class long_work {
    public:
-    explicit long_work(pool& of) : of_(of) { of_.begin(); }
-    ~long_work() { of_.end(); }
+    explicit long_work(pool& of);
+    ~long_work();
     long_work(const long_work&) = delete;
     long_work& operator=(const long_work&) = delete;
 
@@ -37,8 +37,6 @@ class pool {
   };
 
  private:
-  void begin();
-  void end();
   void run();
   [[nodiscard]] bool needs_help() const;
 

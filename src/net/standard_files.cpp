@@ -10,8 +10,7 @@ void keep_standard_files() noexcept {
     if (::fcntl(number, F_GETFD) >= 0) continue;
     int got = ::open("/dev/null", O_RDWR);
     if (got < 0) got = ::open("/", O_RDONLY | O_DIRECTORY);  // no devices here: what is written fails
-    if (got <= STDERR_FILENO) continue;
-    ::close(got);  // another thread was faster
+    if (got > STDERR_FILENO) ::close(got);                   // another thread was faster
   }
 }
 
