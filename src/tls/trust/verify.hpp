@@ -2,6 +2,7 @@
 // the strict profile's names and usages) and keep the reasons, so that a refusal can be told in words.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
