@@ -158,6 +158,12 @@ result<void> match(const settings& from, const material& read) {
 
 }  // namespace
 
+result<std::string> read_text(const char* option, const std::string& path, const base::logger& words) {
+  auto read = read_file({option, path}, guard::open, words);
+  if (!read) return read.error();
+  return std::move(read->text);
+}
+
 result<material> read_material(const settings& from, const base::logger& words) {
   if (auto good = check_library(); !good) return good.error();
   material read;

@@ -28,4 +28,8 @@ struct material {
 /// Errors: bad_option, bad_file, bad_certificate.
 [[nodiscard]] result<material> read_material(const settings& from, const base::logger& words);
 
+/// A whole file that is no secret. `option` leads the error's words. Errors: bad_file.
+[[nodiscard]] result<std::string> read_text(const char* option, const std::string& path,
+                                            const base::logger& words);
+
 }  // namespace hauberk::tls

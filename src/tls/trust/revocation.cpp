@@ -9,7 +9,6 @@
 
 #include "base/assert.hpp"
 #include "base/limits.hpp"
-#include "tls/files/file_text.hpp"
 #include "tls/trust/validity.hpp"
 
 namespace hauberk::tls {
@@ -133,14 +132,12 @@ result<std::vector<signed_list>> read_revocations(const settings& from, const ma
   std::vector<signed_list> kept;
   if (from.crl_file.empty()) return kept;
   const reading about{from, read, 0, words};
-  const auto file = read_whole(from.crl_file);
-  if (!file) return about.wrong(errc::bad_file, file.error().text);
-  const std::string& text = file->is.text;
-  if (text.empty()) return about.wrong(errc::bad_file, "the file is empty: expected PEM");
-  auto all = lists_of(text);
+  auto file = read_text("socket.ssl_crl", from.crl_file, words);
+  if (!file) return file.error();
+  auto all = lists_of(*file);
   if (!all) return about.wrong(errc::bad_file, all.error().text);
   if (all->empty())
-    return about.wrong(errc::bad_file, words_for_none(text, from.crl_file, "a revocation list", "X509 CRL"));
+    return about.wrong(errc::bad_file, words_for_none(*file, from.crl_file, "a revocation list", "X509 CRL"));
   if (all->size() > file_lists_max)
     return about.wrong(errc::bad_file, "more than 256 lists: is it the right file?");
   for (crl_ptr& list : *all) {
