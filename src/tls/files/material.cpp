@@ -49,7 +49,7 @@ result<secret_text> read_file(const source& from, guard how, const base::logger&
   auto read = read_whole(from.path);
   if (!read) return from.wrong(read.error().text);
   if (auto good = check_mode(from, read->mode, how, words); !good) return good.error();
-  if (read->is.text.empty()) return from.wrong("the file is empty: expected PEM");
+  if (read->is.text.empty()) return from.wrong("the file is empty");
   return std::move(read->is);
 }
 

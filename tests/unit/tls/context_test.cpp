@@ -153,6 +153,8 @@ TEST_F(loading, encrypted_keys_never_ask_on_the_terminal) {
     }
     write(locked.password_file, "\n");
     expect(test::load_error(locked), errc::bad_file, "socket.ssl_password_file: ", {"first line is empty"});
+    write(locked.password_file, "");
+    EXPECT_TRUE(test::load_error(locked).text.ends_with(": the file is empty"));
   }
 }
 
