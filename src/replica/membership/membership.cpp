@@ -196,7 +196,7 @@ void membership::let_go(const member& m, view& next) {
 void membership::demote_laggards(view& next) {
   const auto speaks = [&](const member& m) {
     const peer* p = my_.find_peer(m.seat.process);
-    return m.seat == my_.self || (p != nullptr && my_.now - p->last_frame_at < my_.quiet_after());
+    return m.seat == my_.self || (p != nullptr && my_.is_speaking(*p));
   };
   for (std::size_t i = 0; i < next.members.size(); ++i) {
     const member& m = next.members[i];
@@ -234,7 +234,7 @@ bool membership::is_laggard(const member& m, position_t upto) const {
   if (my_.is_suspected(m.seat) || my_.is_silent(m.seat, my_.settings.suspect_timeout / 2)) return true;
   const sender* s = my_.senders.find(m.seat);
   if (s != nullptr && s->received.partial() > 0) return false;  // its own large payload fills its link
-  return my_.now - my_.peers.at(m.seat.process).last_frame_at >= my_.quiet_after();
+  return !my_.is_speaking(my_.peers.at(m.seat.process));
 }
 
 // The member lacks little, in entries and in bytes, and no more than it received recently. Over a slow link

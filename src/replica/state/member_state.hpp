@@ -185,6 +185,7 @@ struct member_state : role_state, log_state {
     return now - p.last_beat_at >= 2 * settings.keepalive_period;
   }
   [[nodiscard]] duration quiet_after() const { return settings.keepalive_period * 3 / 2; }  ///< under load
+  [[nodiscard]] bool is_speaking(const peer& p) const { return now - p.last_frame_at < quiet_after(); }
   [[nodiscard]] bool is_proven_dead(const seat_id& whose) const;
   /// Members of the newest and the committed view that are not suspected.
   [[nodiscard]] std::vector<seat_id> live_seats() const;

@@ -75,6 +75,18 @@ TEST_F(leading, moves_weight_only_to_a_quorum_that_has_answered_since) {
   EXPECT_TRUE(roll_call_.is_answered(next));
 }
 
+TEST_F(leading, forgets_the_answer_of_a_member_that_falls_silent_while_the_log_drains) {
+  log_.append_noop(my_.epoch(), {});
+  leaving_.handle(peer_of('b'), leave{0});
+  EXPECT_FALSE(membership_.consider());
+  pass(1ms);
+  EXPECT_FALSE(membership_.consider());
+  ASSERT_TRUE(membership_.is_draining());
+  pass(my_.quiet_after(), "c");
+  log_.apply_past();
+  EXPECT_FALSE(membership_.consider()) << "without b, the view would need c";
+}
+
 TEST_F(leading, answers_a_request_when_it_is_committed_and_carries_it_out_once) {
   ask(weight_change{seat_of('c'), 2});
   const view next = answered_view();
