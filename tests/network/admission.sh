@@ -7,6 +7,7 @@ set -euo pipefail
 hauberk=$(realpath "${HAUBERK:?the path of the tool}")
 if [ -z "${HAUBERK_ADMISSION_INSIDE:-}" ]; then
   unshare -n -m true 2>/dev/null || { echo "admission: no network of its own without root, not checked"; exit 77; }
+  [ -e /etc/hosts ] || { echo "admission: this system has no /etc/hosts to mount over, not checked"; exit 77; }
   HAUBERK_ADMISSION_INSIDE=1 exec unshare -n -m "$0"
 fi
 ip link set lo up

@@ -7,6 +7,7 @@ set -euo pipefail
 hauberk=$(realpath "${HAUBERK:?the path of the tool}")
 if [ -z "${HAUBERK_NAME_INSIDE:-}" ]; then
   unshare -n -m true 2>/dev/null || { echo "own_name: no network of its own without root, not checked"; exit 77; }
+  [ -e /etc/hosts ] || { echo "own_name: this system has no /etc/hosts to mount over, not checked"; exit 77; }
   HAUBERK_NAME_INSIDE=1 exec unshare -n -m bash -c 'ip link set lo up && exec "$0"' "$0"
 fi
 
