@@ -174,15 +174,15 @@ class visiting {
       const std::string what = "the revocation list of " + *issuer, groups = tls::list_words(one);
       const std::string ours = own == nullptr ? "none" : tls::list_words(own->id);
       if (own != nullptr && own->id == one) {
-        add(tls::good("crl", what + " here is the group's, " + groups));
+        add(tls::good("crl", fmt::format("{} here is the group's, {}", what, groups)));
       } else if (own == nullptr || is_newer(one, own->id)) {
-        add({grade::warning, "crl", what + " that the group has, " + groups,
+        add({grade::warning, "crl", fmt::format("{} that the group has, {}", what, groups),
              ours + (own == nullptr ? " here" : " in socket.ssl_crl here"),
              "put the newest list into socket.ssl_crl; until then this node gets it from its peers",
              fmt::format("the group has {} of {}, but this node has {}", groups, what,
                          own == nullptr ? ours : "only " + ours)});
       } else {
-        add({grade::warning, "crl", what + " that is here, " + ours, "the group has " + groups,
+        add({grade::warning, "crl", fmt::format("{} that is here, {}", what, ours), "the group has " + groups,
              "it spreads once this node is up. To spread it sooner, reload a member that has it "
              "(socket.ssl_reload)",
              fmt::format("this node has {} of {}, but the group has only {}", ours, what, groups)});
