@@ -8,6 +8,7 @@
 #include <exception>
 #include <functional>
 #include <iostream>
+#include <limits>
 #include <memory>
 #include <new>
 #include <string>
@@ -66,7 +67,7 @@ void describe(CLI::App& command, node_request& node) {
                         "broadcast the lines of this file, not of standard input");
   auto* count =
       command.add_option("--count", node.count, "broadcast this number of generated messages instead")
-          ->check(CLI::PositiveNumber)
+          ->check(CLI::Range(std::int64_t{1}, std::numeric_limits<std::int64_t>::max()))
           ->excludes(send);
   command.add_option("--size", node.size, "bytes of a generated message")
       ->needs(count)
@@ -212,7 +213,7 @@ void describe(CLI::App& command, status_request& status) {
   add_text(command, "--peer", status.peer, "HOST:PORT", "the member to ask");
   command.add_option("--members", status.members, "how many members the group should have")
       ->type_name("COUNT")
-      ->check(CLI::PositiveNumber);
+      ->check(CLI::Range(1, 64));
   command
       .add_option("--watch", status.watch_seconds, "repeat this every SECONDS (1) until the command is ended")
       ->type_name("[SECONDS]")

@@ -164,6 +164,15 @@ class Status(Case):
         self.nodes[0].send_signal(signal.Signals["SIG" + re.search(r"USR\d", advice)[0]])
         self.wait_gone("no_quorum", "keeper_away", arguments=["--members=1"])
 
+    def test_a_majority_of_the_view_says_that_it_lacks_keepers(self):
+        self.configure(more="pc.durable=yes")
+        self.run_group()
+        self.nodes[2].send_signal(signal.SIGSTOP)
+        self.nodes[1].terminate()
+        self.nodes[1].wait()
+        self.wait_status(lambda now: any("only 1 of the 3 keepers" in one["detail"] for one in now["findings"]))
+        self.nodes[2].kill()
+
     def test_plaintext_links_are_encrypted(self):
         self.configure(PAIR, encrypted=False)
         self.run_group()

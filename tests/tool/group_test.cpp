@@ -245,6 +245,7 @@ TEST_F(Group, MetricsAreThereForAPrometheusServer) {
   const auto second = start(1, {"--stay", "--metrics", where});
   EXPECT_EQ(second->wait_exit(), 4);
   EXPECT_THAT(second->err(), HasSubstr("--metrics: cannot listen at " + where));
+  EXPECT_THAT(second->err(), testing::Not(HasSubstr("view "))) << "it must not join first";
 }
 
 TEST_F(Group, AKilledNodeReturnsAndCatchesUp) {

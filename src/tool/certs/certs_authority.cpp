@@ -71,8 +71,9 @@ result<std::vector<revoked>> by_name(const ca_folder& folder, const std::string&
     }
   }
   if (!made.empty()) return made;
-  return error(errc::bad_option, "'" + name + "': no certificate of that name in " + folder.path() +
-                                     " or its index: give a file, or serial:HEX as certs show prints it");
+  return error(errc::bad_option,
+               "'" + name + "': no certificate of that name in " + folder.path() +
+                   " or its index: give a file as ./NAME, or serial:HEX as certs show prints it");
 }
 
 result<std::vector<revoked>> targets_of(const ca_folder& folder, const std::vector<std::string>& what,

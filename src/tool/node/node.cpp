@@ -301,13 +301,16 @@ int run_node(const node_request& what) {
   host hooks;
   hooks.write = log;
   hooks.waits = [&](std::function<result<void>()> force) { waiting.set(std::move(force)); };
-  auto seat = group::join(*options, std::nullopt, std::move(hooks));
-  if (!seat) return log.said(seat.error());
-  state.is_member = true;
-  http::server metrics;  // in plaintext, as Prometheus expects by default
-  if (!what.metrics.empty()) {
+  std::optional<group> seat;  // outlives the server that asks it
+  http::server metrics;       // in plaintext, as Prometheus expects by default
+  if (!what.metrics.empty())
     if (const auto bound = metrics.listen("--metrics", what.metrics, http::server::access::anybody); !bound)
       return log.said(bound.error());
+  auto joined = group::join(*options, std::nullopt, std::move(hooks));
+  if (!joined) return log.said(joined.error());
+  seat.emplace(std::move(*joined));
+  state.is_member = true;
+  if (!what.metrics.empty()) {
     metrics.serve([&seat](const std::string& path) -> std::optional<http::document> {
       if (path != "/metrics") return std::nullopt;
       return http::document{"text/plain; version=0.0.4", seat->prometheus()};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include "base/format.hpp"
 #include "link/greeting.hpp"
@@ -97,13 +98,22 @@ class examination {
                "Check that the members run, and the network between them and the monitor.");
   }
 
+  [[nodiscard]] std::string why_majority_waits() const {
+    const wire::node_report* report = now_.best_report();
+    const auto keepers = report == nullptr ? std::span<const wire::keeper_report>() : report->keepers;
+    const auto present = std::ranges::count_if(keepers, &wire::keeper_report::is_present);
+    if (keepers.empty() || 2 * present > std::ssize(keepers))
+      return "A majority has no leader, or has only just lost contact. ";
+    return fmt::format("But only {} of the {} keepers can store commits. ", present, keepers.size());
+  }
+
   void add_no_quorum() {
     std::string detail;
     for (const side& each : now_.sides)
       detail += fmt::format("The side of {} has {} of {} votes. ", base::join(each.members, ", "),
                             each.weight, each.view_weight);
     if (std::ranges::any_of(now_.sides, [](const side& each) { return 2 * each.weight > each.view_weight; }))
-      detail += "A majority has no leader, or has only just lost contact. ";
+      detail += why_majority_waits();
     if (const std::string waiting = names_with(standing::waiting); !waiting.empty())
       detail += "Waiting for the group to form: " + waiting + ". ";
     std::set<std::string> causes;  // mostly all of them say the same
