@@ -54,6 +54,7 @@ class server final : public node {
   bool was_outvoted = false;       ///< by the log of its last process
   bool has_left_outvoted = false;  ///< and the group has let that process go
   bool was_heavy = false;          ///< it had half of the group's weight when it was outvoted
+  bool was_last = false;           ///< all others had left by then
   std::uint64_t starts = 0;
   std::uint64_t last_ddl_at = 0;  ///< milliseconds since 1970
   copy_line* taking = nullptr;    ///< of the script that its process has started to take a copy

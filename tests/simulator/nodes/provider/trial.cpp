@@ -100,6 +100,11 @@ bool has_half_the_weight(const server& one) {
   return self != nullptr && 2 * self->weight >= now->total_weight();
 }
 
+bool is_last_member(const server& one) {
+  const replica::view_ptr now = replica_of(one) != nullptr ? replica_of(one)->newest_view() : nullptr;
+  return now != nullptr && now->members.size() == 1;
+}
+
 struct backup {
   volume::image files;
   tables data;
@@ -276,7 +281,8 @@ class trial {
       time().after(is_long ? duration(15s) : chance_.below(drawn_.down_max), [this, i] {
         is_starting_[i] = false;
         // Its tables may then be of a later history than its file, and a group that needs it rightly waits.
-        const bool may_be_needed = site_.is_durable && (drawn_.machines == 2 || servers_[i].was_heavy);
+        const bool may_be_needed =
+            servers_[i].was_last || (site_.is_durable && (drawn_.machines == 2 || servers_[i].was_heavy));
         if (std::exchange(servers_[i].has_left_outvoted, false) && chance_.percent(50) && !may_be_needed)
           servers_[i].disk.remove(record_name);
         if (std::exchange(servers_[i].was_outvoted, false) && chance_.percent(50)) spare_copy(servers_[i]);
@@ -314,7 +320,10 @@ class trial {
   // ---- faults ----
 
   void aim(moment what, std::size_t where) {
-    if (what == moment::outvoted) servers_[where].was_heavy = has_half_the_weight(servers_[where]);
+    if (what == moment::outvoted) {
+      servers_[where].was_heavy = has_half_the_weight(servers_[where]);
+      servers_[where].was_last = is_last_member(servers_[where]);
+    }
     if (site_.is_durable && site_.is_stormy) {
       if (what == moment::change_begun && chance_.percent(50)) black_out(where);
       if (what == moment::change_half_done || what == moment::parts_outlive_change ||
