@@ -263,7 +263,7 @@ void core::handle_down(net::connection_id id, std::uint64_t dial, const link::do
   if (!end.told.text.empty()) policy_.hear(end.told, is_dialled);
   const bool is_refused = end.failed == tls::check::parameters || end.failed == tls::check::by_peer;
   const bool has_failed_handshake =
-      is_refused && !end.was_up && end.why.code != errc::bad_certificate && end.told == mesh::told_policy();
+      is_refused && !end.was_up && !end.has_goodbye && end.why.code != errc::bad_certificate;
   if (is_dialled && has_failed_handshake) policy_.try_other_policy();
   if (end.was_up) {
     link_log_.note_end(end);

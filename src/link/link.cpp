@@ -120,7 +120,9 @@ void link::handle_goodbye(const mesh::goodbye& said) {
   go_down({code_of(said.reason),
            where() + "the peer says: " + printable(said.text) + (is_late ? ": " + suspicion_ : "")},
           true, tls::check::by_peer, said.policy);
-  std::get<down>(events_.back()).secret_digest = said.secret_digest;
+  auto& end = std::get<down>(events_.back());
+  end.secret_digest = said.secret_digest;
+  end.has_goodbye = true;
 }
 
 // ---- output ----

@@ -80,6 +80,7 @@ struct down {
   std::string peer = {};                  ///< how it called itself, if it has
   mesh::told_policy told = {};            ///< its policy, where that alone is why the link did not come up
   std::string secret_digest = {};         ///< the peer's, if it has not admitted this node
+  bool has_goodbye = false;               ///< the peer has said why, so the handshake has worked
 };
 using event = std::variant<up, wire::message, written, worn, down>;
 

@@ -149,6 +149,15 @@ TEST_F(GroupDefaults, AKeeperThatMissedAPolicyHelpsToReformTheGroup) {
   EXPECT_EQ(*at("db3")->get_option("socket.ssl_compression"), "zstd");
 }
 
+TEST_F(GroupDefaults, ANodeThatDialsItselfKeepsTheGroupsPolicy) {
+  form({"db1", "db2", "db3"});
+  ASSERT_TRUE(at("db1")->change_policy("socket.ssl_compression=zstd"));
+  const std::string own = "127.0.0.1:" + std::to_string(at("db1")->port()), all = peers_;
+  crash_all();
+  restart("db1", "gmcast.listen_addr=" + own + "; gmcast.peers=" + all);
+  EXPECT_FALSE(eventually([&] { return *at("db1")->get_option("socket.ssl_compression") != "zstd"; }, 3s));
+}
+
 TEST_F(GroupDefaults, AGroupThatIsSwitchedOffStaysSoWhileAMemberHasSeenThat) {
   common_ = brief;
   form({"db1", "db2"});
