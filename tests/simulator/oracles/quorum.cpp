@@ -27,7 +27,8 @@ class quorum final : public oracle {
 
   void handle_delivered(const witness& who, position_t where, const entry& what, const entry& /*known*/,
                         bool is_first) override {
-    if (where > newest_ + 1) {  // an arbitrator has passed over what may be a view
+    // An arbitrator has passed over what may be a view. One that was not stored has become a filler.
+    if (where > newest_ + 1 || (where > in_force_at_ + 1 && was_view_at(where - 1))) {
       in_force_ = committed_before(where);
       in_force_at_ = where;
     }
@@ -52,6 +53,11 @@ class quorum final : public oracle {
   [[nodiscard]] bool is_founded_upon(position_t where) const {
     const auto fork = seen_.founded_upon.find(seen_.history);
     return fork != seen_.founded_upon.end() && where <= fork->second;
+  }
+
+  [[nodiscard]] bool was_view_at(position_t where) const {
+    const auto all = seen_.committed_views.find(seen_.history);
+    return all != seen_.committed_views.end() && all->second.contains(where);
   }
 
   // Null before the first view of the history. A leader that is a quorum by itself may commit two views in
