@@ -170,7 +170,8 @@ class Status(Case):
         self.nodes[2].send_signal(signal.SIGSTOP)
         self.nodes[1].terminate()
         self.nodes[1].wait()
-        self.wait_status(lambda now: any("only 1 of the 3 keepers" in one["detail"] for one in now["findings"]))
+        words = "only 1 of the 3 keepers"
+        self.wait_status(lambda now: any(words in one["detail"] for one in now["findings"]))
         self.nodes[2].kill()
 
     def test_plaintext_links_are_encrypted(self):
