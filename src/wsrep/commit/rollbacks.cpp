@@ -1,7 +1,6 @@
 #include "wsrep/commit/rollbacks.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace hauberk::wsrep {
 
@@ -59,11 +58,9 @@ void rollbacks::note_unknown_end(std::uint64_t transaction) {
   unknown_ends_.insert(transaction);
 }
 
-std::optional<std::set<std::uint64_t>> rollbacks::take_unapplied() {
+bool rollbacks::may_commit(std::uint64_t transaction) {
   const std::lock_guard hold(mutex_);
-  if (std::ranges::any_of(unknown_ends_, [&](std::uint64_t one) { return unapplied_.contains(one); }))
-    return std::nullopt;
-  return std::exchange(unapplied_, {});
+  return unknown_ends_.contains(transaction);
 }
 
 std::set<std::uint64_t> rollbacks::unapplied() {

@@ -5,7 +5,6 @@
 #include <atomic>
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <set>
 
 #include "wsrep/commit/sender.hpp"
@@ -30,9 +29,8 @@ class rollbacks {
   bool end(std::uint64_t transaction);
   /// Its last part is lost with the group, and may have passed there. The server rolls it back all the same.
   void note_unknown_end(std::uint64_t transaction);
-  /// Those whose parts this server may still have, once: it is about to drop them. Nothing if one of them may
-  /// yet commit.
-  [[nodiscard]] std::optional<std::set<std::uint64_t>> take_unapplied();
+  [[nodiscard]] bool may_commit(std::uint64_t transaction);
+  /// Those whose parts this server may still have.
   [[nodiscard]] std::set<std::uint64_t> unapplied();
   void note_applied(std::uint64_t transaction);
   /// Waits until those that were added up to `added_by` have come back. False: one has not by `until`.

@@ -79,6 +79,7 @@ std::vector<aborted_stream> folder_state::take_aborted() {
 
 bool folder_state::spare(const aborted_stream& stream) {
   std::erase(now_.aborted, stream);
+  std::erase(now_.void_streams, stream);
   return std::ranges::find(dropped_, stream) == dropped_.end();
 }
 

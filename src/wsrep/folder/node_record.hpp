@@ -114,7 +114,7 @@ struct node_record {
 
   std::vector<uuid> servers{};            ///< the tables may have fragments of these servers' transactions
   std::vector<aborted_stream> aborted{};  ///< in doubt: the tables may still have their fragments
-  /// Of this server. The tables may have their first fragments, and lack a later one that the others have.
+  /// Of this server. The tables may have their fragments, though DDL has ended them at the others.
   std::vector<aborted_stream> void_streams{};
 
   std::vector<std::string> members{};  ///< in a durable group: the names of the servers of the newest view

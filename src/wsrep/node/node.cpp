@@ -348,7 +348,8 @@ std::vector<aborted_stream> node::undropped_void_streams() {
 bool node::note_void_part(std::uint64_t transaction) {
   const std::lock_guard hold(void_mutex_);
   std::vector<aborted_stream> all = undropped_void_streams();
-  all.push_back({host.card.server, transaction});
+  const aborted_stream stream{host.card.server, transaction};
+  if (std::ranges::find(all, stream) == all.end()) all.push_back(stream);
   return keep(&folder_state::set_void_streams, all);
 }
 

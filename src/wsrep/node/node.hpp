@@ -164,10 +164,10 @@ class node {
   /// For `hauberk status`: non-blocking DDL. No events: it is over.
   void report_statement(const abi::buffer& events, bool is_finished) const;
 
-  /// A later part of that transaction of this server has passed, and the tables here do not get it. DDL may
-  /// end the transaction at the others by that part alone, so a crash must not bring back the earlier ones.
+  /// DDL may end that transaction of this server at the others and not here, where it has no locks or lacks a
+  /// later part. So neither a crash nor a copy may bring back its parts.
   [[nodiscard]] bool note_void_part(std::uint64_t transaction);
-  /// The tables may still have the earlier parts of such a one.
+  /// The tables may still have parts of such a one.
   [[nodiscard]] bool has_void_parts() { return !undropped_void_streams().empty(); }
   /// See `gtids::pass_logged`. Once all is applied up to there.
   void pass_voided_gtids(position_t after);

@@ -22,16 +22,11 @@ namespace {
 
 /// A change of the schema has ended the parts in its table at all other servers. Here those have no locks
 /// that are about to be rolled back, so they would stay, and take their locks again in a copy or after a
-/// crash.
+/// crash. A transaction that may yet commit keeps its parts until the stream ends it.
 bool drop_void_parts(node& at, const recovered_position& where, void* applier, bool& is_last) {
-  const auto voided = at.voided.take_unapplied();
-  if (!voided) {
-    at.fail_and_restart(
-        "a change of the schema has met a streamed transaction that may be committed at the other servers. "
-        "This server ends, and takes a copy of the state at its next start");
-    return false;
-  }
-  return std::ranges::all_of(*voided, [&](std::uint64_t transaction) {
+  return std::ranges::all_of(at.voided.unapplied(), [&](std::uint64_t transaction) {
+    if (at.voided.may_commit(transaction)) return at.note_void_part(transaction);
+    at.voided.note_applied(transaction);
     return at.drop_parts({at.host.card.server, transaction}, where, applier, is_last);
   });
 }

@@ -104,6 +104,9 @@ TEST_F(FolderState, a_void_stream_is_named_until_the_disk_lacks_its_parts) {
   ASSERT_TRUE(state.set_void_streams({{line, 104}}));
   EXPECT_FALSE(start(9).is_apart());
   EXPECT_THAT(start(9).take_aborted(), testing::ElementsAre(aborted_stream{line, 104}));
+  folder_state with_last_part = start(9);
+  EXPECT_TRUE(with_last_part.spare({line, 104}));
+  EXPECT_THAT(with_last_part.take_aborted(), testing::IsEmpty());
   calls.clear();
   ASSERT_TRUE(state.set_void_streams({}));
   EXPECT_THAT(calls, testing::ElementsAre("sync tables", "write"));

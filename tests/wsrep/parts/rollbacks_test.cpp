@@ -17,9 +17,11 @@ TEST(Rollbacks, keep_the_parts_of_a_transaction_that_may_be_committed_elsewhere)
   voided.add(1, true);
   voided.note_unknown_end(2);
   voided.add(2, true);
-  EXPECT_EQ(voided.take_unapplied(), std::nullopt);
+  EXPECT_FALSE(voided.may_commit(1));
+  EXPECT_TRUE(voided.may_commit(2));
   voided.note_applied(2);
-  EXPECT_THAT(voided.take_unapplied(), testing::Optional(testing::ElementsAre(1)));
+  EXPECT_FALSE(voided.may_commit(2));
+  EXPECT_THAT(voided.unapplied(), testing::ElementsAre(1));
 }
 
 }  // namespace
