@@ -38,14 +38,15 @@ void mesh::tidy_process(const uuid& process) {
 
 // Each new reason is said once, not at every attempt.
 void mesh::note(const std::string& address, book_entry& entry, failure why, const std::string& text) {
+  const link_state* const used = is_linked(entry.owner) ? &links_.at(*processes_[entry.owner].used) : nullptr;
+  if (used != nullptr && !is_stale(*used)) return;  // the dial has crossed the peer's, and is not needed
   std::string& last = entry.is_prepared ? entry.trouble_prepared : entry.trouble;
   if (last == text) return;
   last = text;
-  if (is_linked(entry.owner)) {
-    const process_state& owner = processes_[entry.owner];
+  if (used != nullptr) {
     // Not all members hear of another policy in the same moment.
-    const auto level = rank(links_.at(*owner.used)) < 2 ? base::level::info : base::level::warning;
-    words_(level, "mesh: the link to " + owner.name +
+    const auto level = rank(*used) < 2 ? base::level::info : base::level::warning;
+    words_(level, "mesh: the link to " + processes_[entry.owner].name +
                       " cannot be replaced by a new one yet, the old one stays: " + text);
   } else {
     words_(why == failure::rejected ? base::level::info : level_for(entry.owner),
