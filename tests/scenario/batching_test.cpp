@@ -74,6 +74,14 @@ TEST(batching, a_few_messages_in_a_row_never_wait) {
   EXPECT_EQ(s.texts(3).size(), 10U);
 }
 
+TEST(batching, begins_after_twenty_messages_of_a_burst) {
+  script s("burst", 3, in_batches());
+  s.found(3);
+  s.run(1s);
+  EXPECT_EQ(write_at_n1(s, 20 * apart), 0U);
+  EXPECT_EQ(write_at_n1(s, 40 * apart), 1U);
+}
+
 TEST(batching, a_frozen_follower_delays_commits_once) {
   duration longest{};
   for (const machine_index frozen : {2U, 3U}) {

@@ -18,7 +18,7 @@ constexpr duration active_for = std::chrono::seconds(1);
 /// A larger batch saves nothing more.
 constexpr position_t batch_entries_max = 64;
 constexpr std::uint64_t batch_bytes_max = 32U << 10U;
-/// The load is measured over the time of so many, so a few messages in a row never wait.
+/// The load is measured over so many messages, or the time of so many batches. So a few in a row never wait.
 constexpr position_t measured_batches = 20;
 /// How long the news that entries are stored may wait, in a group without batches.
 constexpr duration news_delay = std::chrono::milliseconds(5);
@@ -54,9 +54,10 @@ duration batching::delay() const {
 bool batching::is_busy() {
   const duration apart = delay() / 2;
   if (apart == duration{}) return false;
-  if (const auto batches = static_cast<position_t>((my_.now - load_.since) / apart);
-      batches >= measured_batches)
-    load_ = {my_.now, my_.progress.applied(), my_.progress.applied() >= load_.from + batches};
+  const auto batches = static_cast<position_t>((my_.now - load_.since) / apart);
+  const position_t applied = my_.progress.applied();
+  if (batches >= measured_batches || applied >= load_.from + measured_batches)
+    load_ = {my_.now, applied, applied >= load_.from + batches};
   return load_.is_high;
 }
 
