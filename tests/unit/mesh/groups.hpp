@@ -58,7 +58,8 @@ class MeshByHand : public testing::Test {
     settings how;
     how.self = self;
     how.seeds = std::move(seeds);
-    mesh made(how, 1, base::logger());
+    const auto note = [this](const log_line& line) { warnings.emplace_back(line.text); };
+    mesh made(how, 1, base::logger(note, base::level::warning));
     made.start(now);
     return made;
   }
@@ -95,6 +96,7 @@ class MeshByHand : public testing::Test {
     return seen;
   }
   time_point now{1s};
+  std::vector<std::string> warnings;
 };
 
 }  // namespace hauberk::mesh::testing_

@@ -30,8 +30,6 @@ TEST(Mesh, HealsAfterCutsWithoutAStorm) {
     net.run(10s);
     net.expect_full_mesh();
     EXPECT_LE(net.dials(), size * size * 80);
-    EXPECT_EQ(net.count_in_log("cannot be replaced"), 0)
-        << "a dial that has crossed another replaces nothing";
     if (testing::Test::HasFailure()) return;
   }
 }
@@ -76,17 +74,6 @@ TEST(Mesh, RenewalMakesBeforeItBreaks) {
     net.run(60s);
     EXPECT_EQ(net.dials(), dials);
   });
-}
-
-TEST(Mesh, ARenewalThatFailsIsSaidOnce) {
-  network net(7);
-  net.add(address_of(0), {address_of(1)}, address_of(0));
-  net.add(address_of(1), {address_of(0)}, address_of(1));
-  net.run(5s);
-  net.alias(address_of(1), "nowhere.example:4567");
-  net.reload(0);
-  net.run(120s);
-  EXPECT_EQ(net.count_in_log("cannot be replaced"), 1);
 }
 
 TEST(Mesh, RefusedDialsProveADeathEachTimeAndBackOff) {

@@ -45,8 +45,7 @@ class network {
     how.self = chance_.id();
     how.seeds = std::move(seeds);
     node made;
-    const auto note = [this](const log_line& line) { log_.emplace_back(line.text); };
-    made.machine = std::make_unique<mesh>(how, chance_.next(), base::logger(note));
+    made.machine = std::make_unique<mesh>(how, chance_.next(), base::logger());
     made.greeting.name = "db@" + address;
     made.greeting.process = how.self;
     made.greeting.address = listens;
@@ -164,11 +163,6 @@ class network {
   [[nodiscard]] node& at(std::size_t index) { return nodes_[index]; }
   [[nodiscard]] time_point now() const { return now_; }
   [[nodiscard]] std::size_t dials() const { return dials_; }
-  /// The lines of all nodes' logs that contain `words`.
-  [[nodiscard]] std::ptrdiff_t count_in_log(const std::string& words) const {
-    return std::ranges::count_if(log_,
-                                 [&](const std::string& line) { return line.find(words) != line.npos; });
-  }
   [[nodiscard]] base::random& chance() { return chance_; }
   void at(base::duration delay, std::function<void()> task) {
     queue_[{now_ + delay, ++sequence_}] = std::move(task);
@@ -319,7 +313,6 @@ class network {
   std::map<std::pair<time_point, std::uint64_t>, std::function<void()>> queue_;
   std::uint64_t sequence_ = 0, wire_last_ = 0, inbound_last_ = 0;
   std::size_t dials_ = 0;
-  std::vector<std::string> log_;
 };
 
 }  // namespace hauberk::mesh::testing_

@@ -82,6 +82,22 @@ TEST_F(MeshByHand, AGuessTakesNoSeedFromItsOwner) {
   ASSERT_EQ(take<dial>(m).size(), 1U);
 }
 
+TEST_F(MeshByHand, AFailedDialToALinkedPeerMattersOnlyIfTheLinkIsToBeReplaced) {
+  mesh m = make(id(1), {"10.0.0.2:4567"});
+  const auto fail_dial = [&] {
+    const auto dials = take<dial>(m);
+    ASSERT_EQ(dials.size(), 1U);
+    m.handle_dial_failed(now, dials[0].token, failure::rejected, "connection reset");
+  };
+  m.handle_up(now, 5, false, "10.0.0.2", greeting(2));  // its dial has crossed ours
+  fail_dial();
+  EXPECT_EQ(warnings, std::vector<std::string>());
+  m.renew_link(now += 1min, 5);
+  fail_dial();
+  ASSERT_EQ(warnings.size(), 1U);
+  EXPECT_NE(warnings[0].find("the link to db2 cannot be replaced"), std::string::npos);
+}
+
 TEST_F(MeshByHand, AddressesThatNeverAnswerDoNotKeepTheTurn) {
   mesh m = make(id(1));
   m.handle_up(now, 5, false, "10.0.0.2", greeting(2));
