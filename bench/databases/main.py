@@ -1,5 +1,5 @@
 # The command line of bench/databases.sh: clusters that run side by side, each measured in turns with the others.
-import argparse, contextlib, json, os, random, re, statistics, sys, time
+import argparse, contextlib, json, os, pathlib, random, re, statistics, sys, time
 from concurrent.futures import ThreadPoolExecutor
 
 import catching_up, copying, slow_disk, sysbench
@@ -103,14 +103,16 @@ def compare(clusters, given, test, threads, at_each):
 
 def start(provider, given, name):
     """With the same tables everywhere."""
-    is_alone, is_durable = name == "alone", given.durable and name == "hauberk"
+    is_alone = name == "alone"
+    is_ours = not is_alone and b"hauberk" in pathlib.Path(provider).read_bytes()  # also in Galera's place
+    is_durable = given.durable and is_ours
     config = ["innodb_buffer_pool_size=128M"]
     if is_alone: config += ["wsrep_on=OFF", "wsrep_provider=none"]
     config += ["innodb_snapshot_isolation=ON"] * given.strict
     config += [f"innodb_flush_log_at_trx_commit={2 if is_durable and not given.unchanged else 1}"] * given.durable
     config += ["log_bin=binlog", "log_slave_updates=ON", "sync_binlog=1"] * given.binlog
     config, options, has_sites = "\n".join(config), "pc.durable=" + ("yes" if is_durable else "no"), given.layout and not is_alone
-    if name == "galera": options = given.galera_options
+    if name == "galera": options = f"{options * is_ours};{given.galera_options}".strip(";")
     if has_sites:
         cluster = SiteCluster(provider, Line(given.layout), config, f"{GALERA_OPTIONS};{options}".rstrip(";") if name == "galera" else options)
     else:
