@@ -40,6 +40,10 @@ bool ordering::is_in_place(const peer& from, const order& m) {
                                   ", here it is of epoch " + std::to_string(before));
     return false;
   }
+  if (before == m.epoch && m.entry_epoch < before) {
+    out_.refuse(from.process, "an order that puts entries of an earlier epoch behind its leader's own");
+    return false;
+  }
   return true;
 }
 

@@ -32,5 +32,16 @@ TEST_F(OrderBound, AFollowerWithASmallWindowTakesTheOrderInParts) {
   EXPECT_EQ(members_[c].current().refused_messages, 0U);
 }
 
+TEST_F(OrderBound, NoEntryOfAnEarlierEpochFollowsTheLeadersOwn) {
+  members_[a].leave_group(now_);
+  run(2s);
+  const std::size_t leader = index(members_[b].current().leader), follower = leader == b ? c : b;
+  const status before = members_[follower].current();
+  ASSERT_GT(before.epoch, 1U);
+  const order late{before.epoch, before.log_end + 1, 0, before.epoch - 1, {order_noop{}}};
+  EXPECT_TRUE(is_drop(effects_of(follower, leader, late, {})));
+  EXPECT_EQ(members_[follower].current().log_end, before.log_end);
+}
+
 }  // namespace
 }  // namespace hauberk::replica
