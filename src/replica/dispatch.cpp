@@ -139,6 +139,7 @@ void core::take(peer& from, const resume& m, bool is_relayed) {
 void core::take(const peer& from, const order& m) {
   const position_t end = my_.log.end();
   if (const auto upto = ordering_.handle(from, m)) commits_.note_ordered(from, *upto);
+  if (!m.is_spare) batching_.note_sync_awaited();
   grants_.handle(m, end);
   carry_out(seats_.consider_earlier_admission());
 }

@@ -67,6 +67,7 @@ struct order {
   epoch_t entry_epoch = 0;
   std::vector<order_item> items;
   std::vector<seat_id> holders{};  ///< of read leases, as this is sent
+  bool is_spare = false;           ///< the receiver is: other keepers are expected to store these entries
 
   bool operator==(const order&) const = default;
 };

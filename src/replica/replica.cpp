@@ -70,7 +70,9 @@ void replica::handle_file(time_point now, file_state state, std::uint64_t answer
 }
 void replica::handle_first_unsaved(position_t position) { core_->storing_.note_first_unsaved(position); }
 position_t replica::safe_without_arbitrators() const { return core_->storing_.safe_without_arbitrators(); }
-view_ptr replica::view_for_file() const { return core_->storing_.view_for_file(); }
+view_ptr replica::view_for_file() const {
+  return core_->batching_.is_sync_deferred() ? nullptr : core_->storing_.view_for_file();
+}
 std::vector<keeper_status> replica::keeper_statuses() const { return core_->storing_.statuses(); }
 void replica::handle_spooled(std::uint64_t bytes) { core_->flow_.note_spooled(bytes); }
 void replica::handle_progress(const application_progress& now) { core_->lag_.note(now); }

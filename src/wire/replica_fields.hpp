@@ -48,6 +48,7 @@ void convert(auto& way, maybe_const<replica::order> auto& what, Frame* frame) {
   way.number(what.previous_epoch, in, &Order::previous_epoch, &Order::set_previous_epoch);
   way.number(what.entry_epoch, in, &Order::entry_epoch, &Order::set_entry_epoch);
   way.list(what.holders, in->mutable_holders(), holders_bound);
+  way.number(what.is_spare, in, &Order::spare, &Order::set_spare);
 }
 
 void convert(auto& way, maybe_const<replica::held> auto& what, Frame* frame) {

@@ -59,7 +59,7 @@ struct teller {
       text += " [" + std::visit([](const auto& item) { return words(item); }, each) + "]";
     }
     for (const base::seat_id& each : m.holders) text += " holder " + base::to_string(each);
-    return text;
+    return m.is_spare ? text + " spare" : text;
   }
   std::string operator()(const replica::held& m) const {
     return "held e" + to_string(m.epoch) + " upto " + to_string(m.upto) + " committed " +

@@ -14,12 +14,8 @@ using namespace std::chrono_literals;
 
 constexpr auto slow_words_gap = 10s, scrub_period = 10s;
 constexpr base::duration care_period = 250ms, retry_least = 1s, retry_most = 16s;
-
-/// Under load the next sync takes the proof along. Otherwise its own sync keeps the disk busy for a small
-/// part of the time.
-base::duration proof_delay(base::duration sync_took) {
-  return std::clamp<base::duration>(8 * sync_took, 5ms, 100ms);
-}
+/// Longer than the pause between two batches, so that under load the next sync takes the proof along.
+constexpr base::duration proof_delay = 50ms;
 
 }  // namespace
 
@@ -165,7 +161,7 @@ void history_file::warn_if_slow(base::duration patience) {
 void history_file::report(std::uint64_t answers, base::duration took) {
   strand_.post_for_commit([this, state = writer_.state(), end = writer_.end(), answers, took] {
     numbers_.count.sync_time.add(took);
-    care_.proves_at = strand_.now + proof_delay(took);
+    care_.proves_at = strand_.now + proof_delay;
     hear(state, end, answers);
   });
 }

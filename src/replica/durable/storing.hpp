@@ -44,8 +44,9 @@ class storing : private basic_part {
 
   /// This file lacks entries that are held here, and has synced nothing that `announce` has not told.
   [[nodiscard]] bool awaits_sync() const;
+  [[nodiscard]] position_t synced_upto() const { return mine().upto; }
   /// This file has all that is stored.
-  [[nodiscard]] bool keeps_up() const { return mine().upto >= my_.progress.released(); }
+  [[nodiscard]] bool keeps_up() const { return synced_upto() >= my_.progress.released(); }
   /// How far a quorum of the committed view's keepers has told this member that it has synced.
   [[nodiscard]] position_t counted() const;
   /// See `replica::safe_without_arbitrators`.

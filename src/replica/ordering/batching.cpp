@@ -29,7 +29,7 @@ constexpr duration order_delay = std::chrono::milliseconds(2);
 void batching::release() {
   if (due_ == base::never) return;
   due_ = base::never;
-  is_deferred_ = is_order_deferred_ = false;
+  is_deferred_ = is_order_deferred_ = is_sync_deferred_ = false;
   for (const auto& [process, p] : my_.peers)
     listeners_[p].is_deferred = listeners_[p].is_news_deferred = false;
 }
@@ -41,7 +41,9 @@ void batching::choose(bool is_interrupted) {
     if (has_batches()) choose_followers();
     choose_news();
   }
-  is_deferred_ = is_on_ && has_batches() && my_.is_follower() && may_delivery_wait();
+  const bool follows_in_batches = is_on_ && has_batches() && my_.is_follower();
+  is_sync_deferred_ = follows_in_batches && my_.progress.is_durable() && may_sync_wait();
+  is_deferred_ = follows_in_batches && may_delivery_wait();
   if (!is_deferred_) delivered_upto_ = my_.progress.released();
 }
 
@@ -69,13 +71,14 @@ bool batching::is_steady() const {
   return my_.is_follower() || my_.is_leader();
 }
 
-// The quorum is made of those whose word came first last time. Each batch brings the newest entry to the
-// others as well, so one that has become quicker takes the place of a slower one.
+// The quorum is made of the senders, which sync at once anyway, and then of those whose word came first last
+// time. Each batch has the newest entry, too, so one that has become quicker takes the place of a slower one.
 void batching::choose_followers() {
   struct follower {
     listener* is;
     const member* as;
     position_t next;
+    bool is_sender;  ///< of an entry in its next order
   };
   std::array<follower, base::limits::members_max> all;
   std::size_t count = 0;
@@ -83,13 +86,21 @@ void batching::choose_followers() {
   for (const member& m : my_.views.newest->members) {
     if (m.seat == my_.self) quick.count(m);
     const peer* p = my_.find_peer(m.seat.process);
-    if (p != nullptr && p->seat == m.seat.number && followers_.next_order(*p) != 0 && p->is_up &&
-        p->via.is_nil())
-      all[count++] = {&listeners_[*p], &m, followers_.next_order(*p)};
+    const position_t next = p != nullptr ? followers_.next_order(*p) : 0;
+    if (next == 0 || p->seat != m.seat.number || !p->is_up || !p->via.is_nil()) continue;
+    const sender* s = my_.senders.find(m.seat);
+    const position_t own = s != nullptr ? s->ordered_at : 0;
+    listener& its = listeners_[*p];
+    if (its.watched <= my_.progress.released())
+      its.is_slow = its.helped_upto < std::exchange(its.watched, own);
+    all[count++] = {&its, &m, next, own >= next};
   }
   const std::span followers = std::span(all).first(count);
-  std::ranges::sort(followers, [](const follower& a, const follower& b) {
-    return a.is->helped_upto != b.is->helped_upto ? a.is->helped_upto > b.is->helped_upto : a.as < b.as;
+  const auto rank = [](const follower& f) {
+    return std::pair(f.is_sender && !f.is->is_slow, f.is->helped_upto);
+  };
+  std::ranges::sort(followers, [&](const follower& a, const follower& b) {
+    return rank(a) != rank(b) ? rank(a) > rank(b) : a.as < b.as;
   });
   const keeper_set& keepers = my_.views.newest->keepers;
   std::size_t chosen = 0;
@@ -98,12 +109,13 @@ void batching::choose_followers() {
     return std::ranges::any_of(followers.first(chosen),
                                [&](const follower& f) { return f.as->name == one.name; });
   };
-  for (const auto& [p, as, next] : followers) {
+  for (const auto& [p, as, next, is_sender] : followers) {
     const bool is_needed =
         (as->weight != 0 && !quick.is_quorum()) || (keepers.names(as->name) && !keepers.agreed(is_quick));
     quick.count(*as);
     ++chosen;
     p->is_awaited_keeper = is_needed && keepers.is_on();
+    p->is_spare = !is_needed && !is_sender && keepers.is_on() && my_.now < p->active_at + active_for;
     if (next <= my_.log.end())
       p->is_deferred = defer(!is_needed && is_little(next, my_.log.end()), p->batch_at, p->active_at);
   }
@@ -158,6 +170,11 @@ bool batching::defer_commit(const peer& p) {
   const bool gets_batch = its.batch_at == my_.now;
   return is_on_ && has_batches() && my_.is_leader() && !its.is_awaited_keeper && !gets_batch &&
          !p.lacks_a_link && defer(true, its.batch_at, its.active_at);
+}
+
+bool batching::may_sync_wait() {
+  const position_t first = storing_.synced_upto() + 1, last = my_.progress.held();
+  return first <= last && defer(awaited_upto_ < first && is_little(first, last), synced_at_, {});
 }
 
 // What waits here must not look like a slow application.

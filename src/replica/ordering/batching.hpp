@@ -1,7 +1,7 @@
 // Under load small messages reach those in batches that nobody waits for, since to wake a thread costs more
 // than what it then does with one message. A leader sends at once only to a quorum and to members that are
-// active; a follower that is not active delivers in batches. Also without batches, the news that entries are
-// stored then waits for the next order.
+// active; an active keeper outside that quorum syncs in batches; a follower that is not active delivers in
+// batches. Also without batches, the news that entries are stored then waits for the next order.
 #pragma once
 
 #include <algorithm>
@@ -34,12 +34,20 @@ class batching {
   /// As leader: it has held `upto` before that was committed; in a durable group, synced it before it was
   /// stored.
   void note_helped(const peer& p, position_t upto) { listeners_[p].helped_upto = upto; }
+  /// As follower: the leader counts on this file for all that it has ordered so far.
+  void note_sync_awaited() { awaited_upto_ = my_.log.end(); }
 
   /// As leader: whether the broadcasts that are here wait for the next order.
   [[nodiscard]] bool defer_order();
   [[nodiscard]] bool is_order_deferred() const { return is_order_deferred_; }
   /// As leader: it is sent nothing now.
   [[nodiscard]] bool is_deferred(const peer& p) const { return listeners_[p].is_deferred; }
+  /// As leader: it is sent the order now, but need not sync it at once.
+  [[nodiscard]] bool is_spare(const peer& p) const {
+    return is_on_ && has_batches() && listeners_[p].is_spare;
+  }
+  /// As follower: the history file gets nothing now.
+  [[nodiscard]] bool is_sync_deferred() const { return is_sync_deferred_; }
   /// As leader: it hears what is stored together with its next entries.
   [[nodiscard]] bool is_news_deferred(const peer& p) const { return listeners_[p].is_news_deferred; }
   /// As leader, after `choose`: whether it hears of a commit only with its next entries, or at the deadline.
@@ -52,12 +60,14 @@ class batching {
 
  private:
   struct listener {
-    bool is_deferred = false, is_news_deferred = false;
+    bool is_deferred = false, is_news_deferred = false, is_spare = false;
     bool is_awaited_keeper = false;  ///< it writes to its file only what it knows to be committed
     time_point batch_at{};           ///< when it was last sent some
     time_point active_at{};          ///< when it last broadcast or fenced
     time_point read_at{};            ///< when it last fenced
     position_t helped_upto = 0;
+    position_t watched = 0;  ///< one of its own entries
+    bool is_slow = false;    ///< the last such entry was released without its help
   };
 
   [[nodiscard]] bool has_batches() const { return my_.settings.batch_delay != duration{}; }
@@ -67,6 +77,7 @@ class batching {
   void choose_followers();
   void release_forwarders();
   void choose_news();
+  [[nodiscard]] bool may_sync_wait();
   [[nodiscard]] bool may_delivery_wait();
   [[nodiscard]] bool is_little(position_t first, position_t last) const;
   /// Whether what has gathered since the batch at `batch_at` waits on. If not, that is now.
@@ -90,6 +101,11 @@ class batching {
   bool is_order_deferred_ = false;
   position_t ordered_upto_ = 0;
   time_point ordered_at_{};
+
+  // Of this follower's history file.
+  bool is_sync_deferred_ = false;
+  position_t awaited_upto_ = 0;
+  time_point synced_at_{};
 
   // Of this member's application.
   bool is_deferred_ = false;

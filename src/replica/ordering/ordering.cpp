@@ -118,6 +118,7 @@ void ordering::pump() {
         first = next;
         last = limit;
       }
+      if (!group.empty() && batching_.is_spare(p) != batching_.is_spare(*group.front())) continue;
       last = std::min(last, limit);
       group.push_back(&p);
     }
@@ -125,6 +126,7 @@ void ordering::pump() {
     constexpr position_t order_entries_max = 64 * 1024;  // in one frame
     order m = make_order(my_, first, std::min(last, first + order_entries_max - 1));
     m.holders = my_.holders.seats;
+    m.is_spare = batching_.is_spare(*group.front());
     position_t next = first;
     for (const order_item& item : m.items) next += count_of(item);
     std::vector<uuid> to;

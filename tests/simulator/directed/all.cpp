@@ -200,6 +200,7 @@ constexpr scenario all[] = {
     {"last_with_data_leaves_a_heavy_arbitrator", last_with_data_leaves_a_heavy_arbitrator, plain<2>},
     {"fence_passes_the_leaders_unstored_messages", fence_passes_the_leaders_unstored_messages, plain<3>},
     {"spare_keeper_gets_batches", spare_keeper_gets_batches, in_batches},
+    {"spare_writer_syncs_later", spare_writer_syncs_later, in_batches},
     {"listener_hears_with_the_next_order", listener_hears_with_the_next_order, on_one_switch},
     {"order_waits_for_the_sync_before", order_waits_for_the_sync_before, on_one_switch},
     {"needed_keeper_is_to_be_evicted", needed_keeper_is_to_be_evicted, plain<2>},

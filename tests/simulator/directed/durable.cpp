@@ -337,6 +337,28 @@ void spare_keeper_gets_batches(stage& s) {
   s.settle();
 }
 
+// All write in turns, and each commit takes two syncs. The third keeper steps in when any other disk hangs.
+void spare_writer_syncs_later(stage& s) {
+  const machine_list all = form_durable(s);
+  const auto time_of = [&](std::size_t commits) {
+    const time_point began = s.group().time().now();
+    while (commits-- != 0) write(s, all[commits % all.size()], 1);
+    return s.group().time().now() - began;
+  };
+  for (duration passed{}; passed < 1500ms;) passed += time_of(3);
+  std::size_t syncs = 0;
+  s.group().watch([&](machine_index /*at*/, moment what) { syncs += what == moment::sync ? 1U : 0U; });
+  (void)time_of(99);
+  s.group().watch({});
+  s.arrive();
+  s.demand([&] { return syncs < 250; }, "not all three sync each commit", 0s);
+  s.at(all[0]).stall_history(3s);
+  const duration took = time_of(99);
+  s.demand([&] { return took < s.group().settings().batch_delay * 20; }, "commits do not wait for batches",
+           0s);
+  s.settle();
+}
+
 // B is restarted before the keepers have changed for its eviction. They cannot change without it.
 void needed_keeper_is_to_be_evicted(stage& s) {
   (void)form_durable(s);

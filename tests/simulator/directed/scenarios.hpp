@@ -62,6 +62,7 @@ void arbitrator_alone_stores_nothing(stage& s);
 void last_with_data_leaves_a_heavy_arbitrator(stage& s);
 void fence_passes_the_leaders_unstored_messages(stage& s);
 void spare_keeper_gets_batches(stage& s);
+void spare_writer_syncs_later(stage& s);
 cast on_one_switch(base::random& chance);
 void listener_hears_with_the_next_order(stage& s);
 void order_waits_for_the_sync_before(stage& s);

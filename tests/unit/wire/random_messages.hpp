@@ -173,6 +173,7 @@ class message_maker {
     replica::order made{random_.next(), random_.next() >> 1U, number(), number(), {}};
     const auto known = seats();
     made.holders = list(base::limits::members_max, [&] { return seat(); });
+    made.is_spare = random_.percent(50);
     made.items = list(500, [&]() -> replica::order_item {
       switch (random_.below(40)) {
         case 0:
