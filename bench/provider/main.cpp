@@ -1,8 +1,6 @@
 // provider_bench: what a wsrep provider costs without a database. It plays the servers of one cluster for
 // each provider that it is given, and loads these clusters in turns: write sets a second, and how long each
 // takes.
-#include <arpa/inet.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -64,20 +62,6 @@ int run_node(const std::string& settings) {
 }
 
 // ---- a cluster ----
-
-/// Free by now; a provider also takes the one after it.
-unsigned free_port() {
-  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  sockaddr_in at{};
-  at.sin_family = AF_INET;
-  at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof at;
-  const bool is_well = ::bind(socket, reinterpret_cast<sockaddr*>(&at), size) == 0 &&
-                       ::getsockname(socket, reinterpret_cast<sockaddr*>(&at), &size) == 0;
-  ::close(socket);
-  if (!is_well) throw std::runtime_error("no free port");
-  return ntohs(at.sin_port);
-}
 
 class cluster {
  public:

@@ -1,6 +1,9 @@
 #include "provider/node.hpp"
 
+#include <arpa/inet.h>
 #include <dlfcn.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <array>
 #include <atomic>
@@ -34,6 +37,19 @@ void expect_ok(abi::status got, const char* of) {
 }
 
 }  // namespace
+
+unsigned free_port() {
+  const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  sockaddr_in at{};
+  at.sin_family = AF_INET;
+  at.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof at;
+  const bool is_well = ::bind(socket, reinterpret_cast<sockaddr*>(&at), size) == 0 &&
+                       ::getsockname(socket, reinterpret_cast<sockaddr*>(&at), &size) == 0;
+  ::close(socket);
+  if (!is_well) throw std::runtime_error("no free port");
+  return ntohs(at.sin_port);
+}
 
 node::node(node_settings how) : how_(std::move(how)) {
   void* const file = ::dlopen(how_.provider.c_str(), RTLD_NOW | RTLD_LOCAL);

@@ -38,6 +38,9 @@ struct measured {
   double seconds = 0;
 };
 
+/// Free by now; a provider also takes the one after it.
+unsigned free_port();
+
 class node {
  public:
   /// Returns once it is synced. Throws `std::runtime_error`.

@@ -1,6 +1,7 @@
 // The work by which the compiler learns where the library spends its time (cmake/optimised.sh). It is a chat
-// and then a ledger, each of three members in this process, first durable and then in memory. Sizes, senders
-// and the length of bursts are drawn by chance, so none of it is what a benchmark does.
+// and then a ledger, each of three members in this process, first durable and then in memory. Three servers
+// without a database follow, for the provider. Sizes, senders and the length of bursts are drawn by chance,
+// so none of it is what a benchmark does.
 #include <algorithm>
 #include <atomic>
 #include <iostream>
@@ -14,6 +15,7 @@
 #include "bench/scratch.hpp"
 #include "hauberk/hauberk.hpp"
 #include "hauberk/service.hpp"
+#include "provider/node.hpp"
 
 namespace hauberk::training {
 namespace {
@@ -105,6 +107,13 @@ void act(Member& at, unsigned seed, int steps) {
   }
 }
 
+std::string options_of(const std::string& name, bench::authority& authority) {
+  const tls::pair_files own = authority.issue(name);
+  return "socket.ssl_ca=" + authority.cert() + "; socket.ssl_cert=" + own.cert +
+         "; socket.ssl_key=" + own.key +
+         "; evs.suspect_timeout=PT20S; evs.inactive_timeout=PT60S; gcache.size=32M; ";
+}
+
 template <typename Member>
 void train(const std::filesystem::path& in, const std::string& more_options, int steps) {
   const bench::scratch folder(in);
@@ -114,12 +123,10 @@ void train(const std::filesystem::path& in, const std::string& more_options, int
   std::vector<std::unique_ptr<Member>> all;
   for (std::string entry = "pc.bootstrap=yes"; all.size() < members;) {
     const std::string name = "m" + std::to_string(all.size());
-    const tls::pair_files own = authority.issue(name);
     std::filesystem::create_directory(folder / name);
     std::string options = "group.name=training; gmcast.listen_addr=127.0.0.1:0; node.name=" + name;
-    options += "; node.state_dir=" + (folder / name) + "; socket.ssl_ca=" + authority.cert();
-    options += "; socket.ssl_cert=" + own.cert + "; socket.ssl_key=" + own.key + "; " + entry;
-    options += "; evs.suspect_timeout=PT20S; evs.inactive_timeout=PT60S; gcache.size=32M; " + more_options;
+    options += "; node.state_dir=" + (folder / name) + "; " + entry + "; ";
+    options += options_of(name, authority) + more_options;
     all.push_back(std::make_unique<Member>(must(config::parse(options)), hooks));
     act(*all.back(), 0, 1);
     entry = "gmcast.peers=" + all.back()->handle.current_view().value_or(view{}).members.at(0).address;
@@ -131,17 +138,43 @@ void train(const std::filesystem::path& in, const std::string& more_options, int
     writers.emplace_back([&at = *all[i % members], own = ++seed, steps] { act(at, own, steps / 3); });
 }
 
+/// Clients come and go, first at one server and then at all.
+void train_provider(const std::filesystem::path& in, const std::string& provider) {
+  const bench::scratch folder(in);
+  bench::authority authority(folder);
+  std::vector<std::unique_ptr<bench::node>> all;
+  for (std::string cluster = "gcomm://"; all.size() < members;) {
+    const std::string name = "s" + std::to_string(all.size());
+    const std::string address = "127.0.0.1:" + std::to_string(bench::free_port());
+    std::filesystem::create_directory(folder / name);
+    const std::string options = options_of(name, authority) + "gmcast.listen_addr=tcp://" + address;
+    all.push_back(std::make_unique<bench::node>(
+        bench::node_settings{provider, name, folder / name, address, options, cluster, all.empty()}));
+    if (all.size() == 1) cluster += address;
+  }
+  const auto serve = [&](unsigned server) {
+    std::mt19937 dice(server);
+    std::geometric_distribution<unsigned> more(0.5);
+    for (int visit = 0; visit < 20; ++visit)
+      (void)all[server]->run({1 + more(dice), 0.1, 60 + dice() % (400U << more(dice)), 1 + 2 * more(dice)});
+  };
+  serve(0);
+  std::vector<std::jthread> servers;
+  for (unsigned i = 0; i < members; ++i) servers.emplace_back(serve, i);
+}
+
 }  // namespace
 }  // namespace hauberk::training
 
 int main(int count, char** words) try {
   namespace training = hauberk::training;
-  if (count != 2) return std::cerr << "usage: hauberk_training FOLDER\n", 2;
+  if (count != 2) return std::cerr << "usage: hauberk_training BUILD_FOLDER\n", 2;
   for (const char* options : {"pc.durable=yes", "pc.durable=no"}) {
     training::train<training::chat_member>(words[1], options, 1200);
     training::train<training::ledger_member>(words[1], options, 400);
   }
-  training::train<training::chat_member>(words[1], "gcs.batch_delay=15ms", 400);  // as at a MariaDB server
+  const auto provider = std::filesystem::absolute(words[1]) / "libhauberk_wsrep.so";
+  if (std::filesystem::exists(provider)) training::train_provider(provider.parent_path(), provider);
 } catch (const std::exception& why) {
   return std::cerr << "training: " << why.what() << '\n', 1;
 }
