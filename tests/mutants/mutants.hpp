@@ -412,6 +412,8 @@
   M(durable_fence_at_seat_end, "answers its fences with what is committed when its seat ends")              \
   M(durable_last_stays, "the last member with data waits for a view to leave")                              \
   M(durable_batch_needed, "a keeper gets batches although the leader's disk hangs")                         \
+  M(durable_slow_sender_counted, "a keeper is spare although the sender's disk hangs")                      \
+  M(durable_spare_syncs_at_once, "a spare keeper syncs each commit")                                        \
   M(durable_serves_dropped, "serves from a log that it has dropped with its seat")                          \
   M(guest_never_stands_in, "a keeper that needs a copy does not make the quorum")                           \
   M(durable_dropped_for_good, "a keeper that was dropped while it was away stays dropped")                  \

@@ -14,6 +14,7 @@
 
 #include "loopback/group_cluster.hpp"
 #include "loopback/net/raw_socket.hpp"
+#include "support/sanitized_fork.hpp"
 
 namespace {
 

@@ -6,6 +6,7 @@
 #include <numeric>
 
 #include "loopback/service/services.hpp"
+#include "support/sanitized_fork.hpp"
 
 namespace hauberk::test {
 namespace {
