@@ -73,8 +73,16 @@ TEST_F(HistoryLog, NamesWhatALeaderHasWrittenAhead) {
   ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == 1; })) << nodes_[0]->err();
   for (const std::size_t follower : {1U, 2U}) start(follower, false);
   ASSERT_TRUE(eventually([&] {
-    return tool({"status", "--config", config(0), "--members", "3"}).code == 0;
+    const said status = tool({"status", "--config", config(0), "--members", "3"});
+    const testing::Matcher<std::string> names_all = testing::ContainsRegex("store them, are n., n., n.");
+    return status.code == 0 && names_all.Matches(status.out);
   }));
+  // Nothing is written ahead while the keepers change. The view that ends the change is ordered once the
+  // first of these is stored, and so before the second.
+  for (const std::size_t count : {2U, 3U}) {
+    nodes_[0]->write("committed\n");
+    ASSERT_TRUE(eventually([&] { return stories_[0]->messages().size() == count; })) << nodes_[0]->err();
+  }
   const std::string file = dir_ / "n1/hauberk.history";
   const auto summary = [&] { return nlohmann::json::parse(log_of(file).out); };
   for (const std::size_t follower : {1U, 2U}) {
@@ -82,7 +90,7 @@ TEST_F(HistoryLog, NamesWhatALeaderHasWrittenAhead) {
     ::waitpid(nodes_[follower]->id(), nullptr, WUNTRACED);
   }
   nodes_[0]->write("never committed\n");
-  ASSERT_TRUE(eventually([&] { return summary()["messages"] == 2; })) << nodes_[0]->err();
+  ASSERT_TRUE(eventually([&] { return summary()["messages"] == 4; })) << nodes_[0]->err();
   EXPECT_THAT(summary()["tail_from"].get<position_t>(),
               testing::AllOf(testing::Gt(1U), testing::Le(summary()["last"].get<position_t>())));
   EXPECT_THAT(log_of(file, "--messages").err, HasSubstr("may never have been committed"));

@@ -109,9 +109,10 @@ TEST_F(Strangers, TheSilentAndTheSlowAreEndedAtTheDeadline) {
 TEST_F(Strangers, TheyHoldLittleMemory) {
   if (is_slow) GTEST_SKIP() << "a sanitizer has its own allocator";
   const std::string hello = client_hello();
+  const std::size_t before = ::mallinfo2().uordblks;
+  const auto held_now = [&] { return (std::max(::mallinfo2().uordblks, before) - before) / 64; };
   const auto held_by_each = [&](const std::string& bytes, std::size_t most) {
     std::vector<raw_socket> crowd;
-    const std::size_t before = ::mallinfo2().uordblks;
     for (int i = 0; i < 64; ++i) {
       crowd.push_back(caller("127.0.0." + std::to_string(2 + i / 8)));
       crowd.back().send(bytes);
@@ -119,13 +120,13 @@ TEST_F(Strangers, TheyHoldLittleMemory) {
     std::size_t each = 0;
     EXPECT_TRUE(eventually([&] { return open_descriptors() == descriptors_ + 128; }));
     EXPECT_TRUE(eventually([&] {  // once answered; the group itself holds now more, now less
-      each = (::mallinfo2().uordblks - before) / 64;
+      each = held_now();
       return bytes.empty() || each > 8192;
     }));
     EXPECT_LT(each, most);
     std::printf("%zu bytes each\n", each);
-    crowd.clear();
-    EXPECT_TRUE(eventually([&] { return open_descriptors() == descriptors_; }));
+    crowd.clear();  // a link frees its memory only after it has closed its socket
+    EXPECT_TRUE(eventually([&] { return open_descriptors() == descriptors_ && held_now() <= 8192; }));
   };
   held_by_each("", 8U << 10U);
   held_by_each(hello.substr(0, hello.size() - 1), 128U << 10U);
