@@ -229,7 +229,7 @@ void mariadb::serve_client(std::function<void()> work, bool is_force) {
   const auto is_taken = [this, is_force] {
     return store_.is_ready || (is_force && has_started_ && !is_shutting_down_ && link_ != link::disconnected);
   };
-  if (!is_taken() || home_.is_paused() || clients_ == clients_max) return;
+  if (!is_taken() || home_.is_paused() || clients_ >= clients_max) return;
   ++clients_;
   process_.start_thread([this, is_taken, work = std::move(work)] {
     if (is_taken()) work();
