@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Builds like cmake/build.sh, with profile-guided optimisation: the library is compiled, trained on other work than the
-# benchmarks', and compiled again. That adds about five minutes on two cores.
+# Builds like cmake/build.sh, with profile-guided optimisation: the code is compiled, trained on other work than the
+# benchmarks', and compiled again. That adds about ten minutes on two cores.
 #   cmake/optimised.sh NAME [CMake arguments…] [-- TARGET…]
 set -euo pipefail
 cd "$(dirname "$0")/.."
